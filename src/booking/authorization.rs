@@ -27,7 +27,7 @@ pub(crate) enum Authority {
     All,
     /// Their own, and everyone's as far as it is about desks of one space: its front desk.
     Space {
-        /// Who it is.
+        /// The user's own id.
         own: UserId,
         space: SpaceId,
     },
@@ -131,7 +131,7 @@ pub(crate) fn admission(
     invite.map(Some).ok_or(Refusal::InviteInvalid)
 }
 
-/// The account, which the caller may act for. Erased accounts don't exist any more.
+/// Returns the account if the caller may act for it. Erased accounts count as missing.
 pub(crate) fn account(store: &dyn Store, actor: Actor, id: UserId) -> Result<User, Refusal> {
     if !authority(store, actor)?.covers(id) {
         return Err(Refusal::Forbidden);
@@ -182,7 +182,7 @@ pub(crate) fn account_booked_for(
     Ok(account)
 }
 
-/// Where the settings require it, a user who acts for themselves needs a verified address. A caller who acts for somebody else
+/// If the settings require it, a user who acts for themselves needs a verified address. A caller who acts for another user
 /// vouches for them.
 fn check_verified(store: &dyn Store, actor: Actor, user: &User) -> Result<(), Refusal> {
     let is_for_oneself = actor == Actor::Member(user.id);

@@ -89,7 +89,7 @@ pub fn format_of(bytes: &[u8]) -> u32 {
     }
 }
 
-/// Reads what [`encode`] wrote.
+/// Decodes the output of [`encode`].
 pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, DecodeError> {
     decode_limited::<T, MAX_DECODED_BYTES>(bytes)
 }
@@ -104,7 +104,7 @@ pub(crate) fn decode_limited<T: DeserializeOwned, const LIMIT: usize>(
     }
 }
 
-/// Reads what `encode_with` wrote.
+/// Decodes the output of `encode_with`.
 pub(crate) fn decode_with<T: DeserializeOwned, A: DeserializeOwned, const LIMIT: usize>(
     bytes: &[u8],
 ) -> Result<(T, Option<A>), DecodeError> {
@@ -147,7 +147,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_many_bytes_are_read_as_are_allowed() {
+    fn decoding_respects_the_byte_limit() {
         let value = [7u8; 32];
         let bytes = encode(&value);
         assert_eq!(decode_limited::<[u8; 32], 33>(&bytes), Ok(value));

@@ -53,10 +53,10 @@ pub const MAX_IMPORT_ROWS: usize = 500;
 /// The longest encoded envelope, in bytes.
 pub const MAX_COMMAND_BYTES: usize = 128 * 1024;
 
-/// A command with what makes it safe to send twice.
+/// A command with the data that makes it safe to send twice.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Envelope {
-    /// The same key gets the same answer, and is applied once.
+    /// A command is applied once for each key, and a repeat gets the same reply.
     pub dedup: DedupKey,
     /// Identifies the request. Another fingerprint under the same key is refused.
     pub fingerprint: Fingerprint,
@@ -84,14 +84,14 @@ impl Envelope {
         codec::encode_with(self, self.draw.as_ref())
     }
 
-    /// Whether what [`Self::encode`] wrote is within [`MAX_COMMAND_BYTES`]. Its length does not tell: the decoder counts each
-    /// number at its full width, which is at most nine times what it takes in the encoding.
+    /// Whether the output of [`Self::encode`] is within [`MAX_COMMAND_BYTES`]. Its length alone does not decide this: the
+    /// decoder counts each number at its full width, which is at most nine times its encoded size.
     #[must_use]
     pub fn is_readable(bytes: &[u8]) -> bool {
         bytes.len() <= MAX_COMMAND_BYTES / 16 || Self::decode(bytes).is_ok()
     }
 
-    /// Reads what [`Self::encode`] wrote.
+    /// Decodes the output of [`Self::encode`].
     pub fn decode(bytes: &[u8]) -> Result<Envelope, codec::DecodeError> {
         let (envelope, draw) = codec::decode_with::<Envelope, _, MAX_COMMAND_BYTES>(bytes)?;
         Ok(Envelope { draw, ..envelope })
@@ -132,8 +132,8 @@ impl DedupKey {
         DedupKey::Client(first_half(&hasher.finalize()))
     }
 
-    /// The key of an `Idempotency-Key` sent without signing in. `scope` is what the request is
-    /// about (the email address of a registration), so that anonymous callers' keys stay apart.
+    /// The key of an `Idempotency-Key` sent without signing in. `scope` is the subject of the request (the email address of a
+    /// registration), so that anonymous callers' keys stay apart.
     #[must_use]
     pub fn for_anonymous(scope: &str, client_key: &str) -> DedupKey {
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 idempotency key of a stranger");
@@ -143,8 +143,8 @@ impl DedupKey {
         DedupKey::Client(first_half(&hasher.finalize()))
     }
 
-    /// The key of one step of a request that takes several, remembered as long as this one. `step` says which, by
-    /// what a retry knows as well.
+    /// Derives the key of one step of a multi-step request. It is stored for as long as this key. `step` identifies the step by
+    /// data that a retry also has.
     #[must_use]
     pub fn for_step(self, step: &[&[u8]]) -> DedupKey {
         let (DedupKey::Client(whole) | DedupKey::Node(whole)) = self;
@@ -167,8 +167,7 @@ impl DedupKey {
 pub struct Fingerprint([u8; 16]);
 
 impl Fingerprint {
-    /// The fingerprint of these parts, in this order. Where one part ends and the next begins
-    /// counts.
+    /// The fingerprint of these parts, in this order. The boundaries between parts affect the result.
     #[must_use]
     pub fn of(parts: &[&[u8]]) -> Fingerprint {
         let mut hasher = blake3::Hasher::new_derive_key("mesto 2026 request fingerprint");
@@ -187,7 +186,7 @@ impl Fingerprint {
 
 impl fmt::Debug for Fingerprint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // It may cover a password, which is short: nobody should get to try guesses against it.
+        // The fingerprint may cover a short password, so hide it to prevent guessing.
         f.write_str("Fingerprint(…)")
     }
 }
@@ -210,8 +209,8 @@ pub enum Actor {
     System,
 }
 
-/// Where an interval lies on a space's grid, as the proposer worked it out with the time-zone
-/// data it has. `schedule_revision` says by which schedule.
+/// An interval's position on a space's grid, as the proposer computed it from its time-zone data. `schedule_revision`
+/// identifies the schedule that it used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Placement {
     /// The space by whose grid it was placed.
@@ -256,9 +255,8 @@ pub enum Command {
     InstallSigningKey {
         /// The new key's secret.
         secret: KeySecret,
-        /// The key that signs now, as far as the proposer knows (`None`: none yet). If another
-        /// one does, nothing happens and the answer names that one: several nodes may try at
-        /// once to be the first.
+        /// The current signing key as the proposer knows it (`None` if there is none yet). If another key is current, nothing
+        /// changes and the reply names that key, because several nodes may try to create the first key at once.
         replaces: Option<KeyId>,
     },
     /// Makes an account, with the role of a member or the one that the invitation gives. System, as far as the settings allow
@@ -271,7 +269,7 @@ pub enum Command {
         /// The hash of the invitation that is used up by it.
         invite: Option<TokenHash>,
     },
-    /// Changes what a user is called. The user or an admin.
+    /// Changes a user's display name. The user or an admin.
     UpdateUser {
         user: UserId,
         display_name: Option<DisplayName>,
@@ -288,10 +286,10 @@ pub enum Command {
         /// A session that stays open.
         keep_session: Option<SessionId>,
     },
-    /// Erases an account: personal data, credential and sessions go, upcoming bookings are
-    /// cancelled, past ones stay as statistics. The user or an admin. Asking again for an erased
-    /// user (admin, operator, system) cancels what a first, bounded, pass left. Remembered answers
-    /// to the user's own commands go when they are forgotten, within two days.
+    /// Erases an account: removes personal data, the credential and sessions, cancels upcoming bookings, and keeps past ones
+    /// for statistics. For the user or an admin. Repeating the command for an erased user (as admin, operator or system)
+    /// cancels the bookings that the first, bounded pass left. Stored replies to the user's own commands are removed when they
+    /// expire, within two days.
     DeleteUser { user: UserId },
     /// Gives a user another role. Operator and admins.
     SetRole { email: Email, role: Role },
@@ -328,7 +326,7 @@ pub enum Command {
     PutSpace {
         /// The space to change; `None` makes one.
         space: Option<SpaceId>,
-        /// Everything an admin sets; what was there before is replaced.
+        /// All attributes that an admin sets. They replace the previous ones.
         details: SpaceDetails,
         /// Refused if the space's revision differs.
         expected_revision: Option<u32>,
@@ -338,7 +336,7 @@ pub enum Command {
         space: SpaceId,
         /// The hall to change; `None` makes one, whose name no other hall of the space has.
         hall: Option<HallId>,
-        /// Everything an admin sets; what was there before is replaced.
+        /// All attributes that an admin sets. They replace the previous ones.
         draft: HallDraft,
         /// Refused if the hall's version differs.
         expected_version: Option<u32>,
@@ -361,7 +359,7 @@ pub enum Command {
     },
     /// Books a desk. The user, or anyone who may act for all.
     CreateBooking {
-        /// For whom; `None` is the actor.
+        /// The user to act for; `None` means the actor.
         for_user: Option<UserId>,
         desk: DeskId,
         placement: Placement,
@@ -374,8 +372,8 @@ pub enum Command {
         placement: Placement,
         /// Refused if the booking's version differs.
         expected_version: Option<u32>,
-        /// The version from which the proposer took what was not asked to change. Where it is another by now, the placement is as
-        /// stale as one by an old schedule, and is refused as such.
+        /// The version from which the proposer took the unchanged fields. If the booking has another version now, the placement
+        /// is refused as stale, like one from an old schedule.
         placed_from: Option<u32>,
     },
     /// Cancels a booking; cancelling a cancelled one changes nothing. As [`Self::CreateBooking`].
@@ -394,12 +392,12 @@ pub enum Command {
         /// At most [`MAX_IMPORT_ROWS`]; each lies on the grid.
         rows: Vec<ImportRow>,
     },
-    /// As [`Self::SetRole`], for whom an id names: an address may get another holder, an id never.
+    /// Like [`Self::SetRole`], but names the user by id. An address may change its holder, and an id never does.
     SetRoleOf { user: UserId, role: Role },
     /// Makes desks of a space unbookable for a while. Operator and admins.
     CreateBlock {
         space: SpaceId,
-        /// Which desks, when, why.
+        /// The block's desks, interval and reason.
         block: BlockDraft,
         /// Whether bookings in the way are cancelled, as far as they haven't started; else they are a reason to refuse.
         cancel_bookings: bool,
@@ -444,17 +442,17 @@ pub enum Command {
     Access(AccessCommand),
     /// Checks in to a booking; doing it again changes nothing. As [`Self::CreateBooking`].
     CheckIn { booking: BookingId },
-    /// As [`Self::CheckIn`], to the caller's own booking of a desk, by the code that stands there.
+    /// Like [`Self::CheckIn`], but finds the caller's own booking by the desk's code.
     CheckInAtDesk {
         desk: DeskId,
-        /// What its QR code says.
+        /// The code in the desk's QR code.
         code: DeskCode,
     },
     /// Waits for a desk that is not free. The user, or anyone who may act for all.
     JoinWaitlist {
-        /// For whom; `None` is the actor.
+        /// The user to act for; `None` means the actor.
         for_user: Option<UserId>,
-        /// Which desks would do.
+        /// The acceptable desks.
         wanted: Wanted,
         placements: ZonePlacements,
         /// Whether the desk is only to be held until it is confirmed.
@@ -462,7 +460,7 @@ pub enum Command {
     },
     /// Leaves the waitlist, and frees any held desk. As [`Self::JoinWaitlist`].
     LeaveWaitlist { wait: WaitId },
-    /// Takes what is held. As [`Self::JoinWaitlist`].
+    /// Confirms a held booking. As [`Self::JoinWaitlist`].
     ConfirmHold { wait: WaitId },
     /// Re-resolves waitlist entries by the current schedule; entries that cannot be placed end. System only.
     ResolveWaitlist {
@@ -475,11 +473,11 @@ pub enum Command {
         /// One to [`MAX_SEATS`](crate::bookings::group_and_series::MAX_SEATS).
         seats: Vec<Seat>,
     },
-    /// Cancels the bookings of a group that can still be given up. Who made it, or anyone who may act for all.
+    /// Cancels the bookings of a group that can still be cancelled. For the organiser, or anyone who may act for all users.
     CancelGroup { group: GroupId },
     /// Books a desk for several times, all or none. As [`Self::CreateBooking`].
     CreateSeries {
-        /// For whom; `None` is the actor.
+        /// The user to act for; `None` means the actor.
         for_user: Option<UserId>,
         desk: DeskId,
         /// For display only. The placements decide what is booked.
@@ -604,7 +602,7 @@ pub enum Command {
     RestoreBooking {
         since: Since<8>,
         booking: BookingId,
-        /// Of the booking's own interval and desk.
+        /// The placement of the booking's own interval and desk.
         placement: Placement,
         /// The version that was placed. Refused as stale if the booking has another.
         placed_from: u32,
@@ -616,7 +614,7 @@ pub enum Command {
     },
 }
 
-/// Where a booking moves: see [`Command::MoveBooking`].
+/// The destination of a move: see [`Command::MoveBooking`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MoveTo {
     pub desk: Option<DeskId>,

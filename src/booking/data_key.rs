@@ -168,7 +168,7 @@ pub enum KeyPlace {
     ConfigSecret(Since<8>, ConfigSecret),
 }
 
-/// What a restore without the data key removes.
+/// The secrets that a restore without the data key removes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lost {
     /// One of the data keys that are missing.

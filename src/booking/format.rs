@@ -4,9 +4,9 @@
 //! format that can hold it, so a value that uses nothing new keeps its bytes, and no stored value is ever rewritten.
 //! [`codec`](crate::codec) puts the format in front of a value that needs more than [`OLDEST`].
 //!
-//! A type says for itself which format it needs, at any depth of a command or record: [`Added`] is an optional field and
-//! [`Since`] marks a new command. From that alone, the service refuses a command that the cluster cannot take yet, and
-//! [`apply`](crate::apply) answers it as an older build would.
+//! Each type declares which format it needs, at any depth of a command or record: [`Added`] is an optional field and [`Since`]
+//! marks a new command. From that alone, the service refuses a command that the cluster cannot take yet, and
+//! [`apply`](crate::apply) replies to it as an older build would.
 //!
 //! A decision that a format changes has a named gate below, and no other file compares a format with a number. The table lists
 //! the rest.

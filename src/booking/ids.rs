@@ -31,10 +31,10 @@ macro_rules! id {
         pub struct $name(u64);
 
         impl $name {
-            /// What the text form starts with.
+            /// The prefix of the text form.
             pub const PREFIX: &'static str = $prefix;
 
-            /// The id of what the log entry at `index` made as its `ordinal`-th thing, counted from 0 over all kinds.
+            /// Returns the id of the `ordinal`-th object that the log entry at `index` created, counted from 0 over all kinds.
             ///
             /// # Panics
             /// The index has more than 48 bits, which no log reaches.
@@ -270,12 +270,12 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "beyond 48 bits")]
-    fn an_index_that_fits_no_id_is_not_cut_off() {
+    fn oversized_index_is_not_truncated_into_an_id() {
         let _ = DeskId::assigned(1 << 48, 0);
     }
 
     #[test]
-    fn anything_but_the_one_text_is_refused() {
+    fn non_canonical_id_text_is_refused() {
         for text in [
             "",
             "bkg_",

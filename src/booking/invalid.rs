@@ -83,13 +83,13 @@ pub enum Invalid {
     /// Zero, or more than 366 days.
     #[error("an API token is good for at most 366 days")]
     ApiTokenTtl,
-    /// None, or one that this version doesn't know.
+    /// The scopes are empty, or include one that this version does not know.
     #[error("an API token is good for something")]
     Scopes,
     /// None, or more than 16.
     #[error("there are 1 to 16 codes to recover with")]
     RecoveryCodes,
-    /// More than a day, or no time to come.
+    /// A check-in time is more than a day, or leaves no time to arrive.
     #[error(
         "checking in opens at most 1440 minutes before, and desks are released 1 to 1440 minutes after the start"
     )]

@@ -25,7 +25,7 @@ use std::collections::BTreeSet;
 pub const MAX_REPORTED: usize = 64;
 /// How often an email is tried before it is given up.
 pub const MAX_ATTEMPTS: u16 = 10;
-/// The longest time between two tries, in milliseconds.
+/// The longest time between two attempts, in milliseconds.
 pub const MAX_RETRY_MS: u64 = 12 * HOUR_MS;
 /// Older events cause no email, so that mail that is switched on late does not send old news.
 pub const MAX_AGE_MS: u64 = 48 * HOUR_MS;
@@ -55,7 +55,7 @@ pub enum Topic {
     Booked,
     /// A booking has another desk or another time.
     Changed,
-    /// A booking was cancelled, by whomever.
+    /// A booking was cancelled, by any actor.
     Cancelled,
     /// A desk was given away because nobody came.
     NoShow,
@@ -148,7 +148,7 @@ pub struct MailOutbox {
     pub dead: u16,
     /// How many emails that were given up have been pushed out by newer ones.
     pub pushed_out: Added<7, u64>,
-    /// What the leader last reported.
+    /// The mail outage that the leader last reported.
     pub outage: Added<7, Outage>,
 }
 
@@ -260,9 +260,9 @@ pub enum MailCommand {
         /// The emails between the two that could not be handed over, at most [`MAX_REPORTED`].
         failed: Vec<SendAttempt>,
     },
-    /// Says what became of failed emails that were tried again. System only.
+    /// Records the results of retrying failed emails. System only.
     SettleEmails {
-        /// At most [`MAX_REPORTED`]; emails that are no longer failed are passed over.
+        /// At most [`MAX_REPORTED`]; emails that are no longer failed are skipped.
         emails: Vec<SendAttempt>,
     },
     /// Has a failed email tried at once, as if for the first time. Operator and admins.
@@ -323,7 +323,7 @@ pub fn notification_of_any_age(
             _ => return None,
         },
     };
-    // A suspended member keeps their bookings, and must learn what becomes of them.
+    // A suspended member keeps their bookings, and must be notified of changes to them.
     let is_news_of_booking = matches!(subject, Subject::Booking(_)) && topic != Topic::Reminder;
     keys::user::get(store, user)
         .filter(|user| user.is_active() || is_news_of_booking)?
@@ -346,8 +346,8 @@ pub fn invitee(store: &dyn Store, event: &Event) -> Option<User> {
     keys::user::get(store, user).filter(|user| crate::imports::needs_invitation(store, user))
 }
 
-/// Whose a booking is, if its user is to be told. Each booking of a series has an email of its own, because calendar programs take
-/// one event from an email.
+/// Returns the booking's user if that user should be notified. Each booking of a series has an email of its own, because
+/// calendar programs take one event from an email.
 fn of_booking(
     store: &dyn Store,
     event: &Event,
@@ -356,15 +356,15 @@ fn of_booking(
     now: Instant,
 ) -> Option<UserId> {
     let held = keys::booking::get(store, booking)?;
-    // A booking that moves to another space is cancelled in one and booked in the other; its user is told once.
+    // A booking that moves to another space is cancelled in one and booked in the other; its user is notified once.
     if topic == Topic::Cancelled && held.cancelled_at.is_none() {
         return None;
     }
-    // What a change of desks leaves at the old one is no news to its user.
+    // The user needs no email about the part that a desk change leaves at the old desk.
     if matches!(event.kind, EventKind::Booked { interval, .. } if interval.ends() <= event.at) {
         return None;
     }
-    // Nobody is reminded of what is over, given up or moved by the time that the email would go.
+    // Skip the reminder if the booking has started, been cancelled or moved by the time the email is sent.
     if let EventKind::ReminderDue { interval, .. } = event.kind {
         let is_still = held.cancelled_at.is_none() && held.interval == interval;
         return (is_still && interval.starts() > now).then_some(held.user);

@@ -7,7 +7,7 @@ macro_rules! named {
             /// Every name that is its own, and not that of something it holds.
             pub const NAMES: &'static [&'static str] = &[$($name,)*];
 
-            /// What it is called, in snake case: stable, for filters and for the wire.
+            /// Returns the stable snake-case name used in filters and on the wire.
             #[must_use]
             pub const fn name(&self) -> &'static str {
                 match self {

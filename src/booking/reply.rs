@@ -1,7 +1,7 @@
 //! Replies of the state machine: outcomes and refusals.
 //!
-//! A refusal is an answer like any other: it is decided in the log's order, the same on every
-//! replica, and remembered under the command's key.
+//! A refusal is an ordinary reply: it is decided in log order, is the same on every replica, and is stored under the command's
+//! key.
 
 use crate::{
     accounts::{account::User, invite::Invite, token::ApiToken},
@@ -30,15 +30,15 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::invalid::Invalid;
 
-/// The most refused rows that an import's answer names.
+/// The maximum number of refused rows that an import's reply lists.
 pub const MAX_IMPORT_REFUSALS: usize = 32;
 
-/// An answer, and how it came about.
+/// The result of a command, and how it was obtained.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reply {
     /// The log index at which it was decided: an earlier one than the entry's own if replayed.
     pub index: u64,
-    /// The command had been answered before; this is that answer.
+    /// Whether this is the stored reply to an earlier attempt.
     pub replayed: bool,
     pub result: Result<Outcome, Refusal>,
     /// The source of the reply's secrets, from the attempt that was decided.
@@ -75,7 +75,7 @@ pub enum Outcome {
         /// More are left than one entry may cancel: ask again.
         more: bool,
     },
-    /// The session is open, or goes on.
+    /// The session was opened or refreshed.
     Session {
         id: SessionId,
         user: UserId,
@@ -100,7 +100,7 @@ pub enum Outcome {
     Desks(Vec<DeskId>),
     /// The booking as it is now.
     Booking(Booking),
-    /// What became of the rows.
+    /// The result of importing the rows.
     Imported {
         /// How many were booked.
         accepted: u32,
@@ -118,12 +118,12 @@ pub enum Outcome {
     },
     BulkCancelled {
         cancelled: u32,
-        /// Where to resume, if there was more than one entry may do.
+        /// The time to resume from, if the work exceeded the limit of one entry.
         resume_at: Option<Instant>,
     },
     /// The calendar feed is open.
     Feed(Feed),
-    /// What is set for the whole cluster now.
+    /// The current cluster-wide settings.
     Settings(Settings),
     /// The invitation as it is.
     Invite(Invite),
@@ -131,9 +131,9 @@ pub enum Outcome {
     ApiToken(ApiToken),
     /// An emailed token was noted.
     OneTimeToken {
-        /// Whose email it is.
+        /// The email's recipient.
         user: UserId,
-        /// Until when the token is good.
+        /// The token's expiry.
         expires_at: Instant,
     },
     /// A second factor was set up.
@@ -159,7 +159,7 @@ pub enum Outcome {
     Cursor(u64),
     /// The webhook as it is now.
     Webhook(Webhook),
-    /// What will be delivered.
+    /// The id of the message that will be delivered.
     Message(MessageId),
     /// One step of a removal is done.
     Removed {
@@ -174,8 +174,8 @@ pub enum Outcome {
     Provider(Box<crate::accounts::sso::Provider>),
 }
 
-/// Why nothing was done. In order of precedence: if several hold, the first is the answer. (What was added later stands
-/// at the end, so that the bytes of the others stay as they are, and says where it belongs.)
+/// The reason why a command was refused. Variants are in order of precedence: if several apply, the first is returned. New
+/// variants go at the end, so that the others keep their encoding, and their comments give their precedence.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum Refusal {
     /// The bytes aren't a command of a known version, or its parts contradict each other.
@@ -187,7 +187,7 @@ pub enum Refusal {
     /// The caller may not do that (rule 1), or is suspended or erased.
     #[error("the caller may not do that")]
     Forbidden,
-    /// There is no such thing, or the caller may not see it.
+    /// The item does not exist, or the caller may not see it.
     #[error("there is no such {0}")]
     NotFound(Kind),
     /// It has been changed meanwhile.
@@ -223,7 +223,7 @@ pub enum Refusal {
     /// A cancelled booking can't be moved.
     #[error("the booking is cancelled")]
     BookingCancelled,
-    /// The booking's first slot has started: it can't be moved or cancelled any more.
+    /// The booking's first slot has started: it can no longer be moved or cancelled.
     #[error("the booking has already started")]
     AlreadyStarted,
     /// The space takes no bookings (rule 2).
@@ -232,8 +232,8 @@ pub enum Refusal {
     /// The desk is switched off (rule 2).
     #[error("the desk is not in use")]
     DeskInactive,
-    /// The space's schedule has changed since the interval was placed. The proposer places it
-    /// again and tries again with the same key; this answer is not remembered.
+    /// The space's schedule has changed since the interval was placed. The proposer places it again and retries with the same
+    /// key; this reply is not stored.
     #[error("the space's schedule has changed to revision {current}")]
     StaleSchedule {
         /// The revision now.
@@ -266,7 +266,7 @@ pub enum Refusal {
     /// Someone has the desk (rule 6).
     #[error("the desk is taken")]
     SlotTaken {
-        /// For when the first of those in the way has it.
+        /// The interval of the first conflict.
         taken: Interval,
     },
     /// The user is somewhere else then (rule 7).
@@ -287,7 +287,7 @@ pub enum Refusal {
     /// Someone else has the desk too shortly before or after (rule 6). Comes after [`Self::SlotTaken`].
     #[error("the desk stays empty for {minutes} minutes between the bookings of two people")]
     BufferRequired {
-        /// For when the first of those in the way has it.
+        /// The interval of the first conflict.
         taken: Interval,
         /// How long it stays empty.
         minutes: u16,
@@ -305,7 +305,7 @@ pub enum Refusal {
         blocked: Interval,
         reason: Option<Reason>,
     },
-    /// Bookings stand where desks are to be blocked.
+    /// Bookings conflict with the block.
     #[error("bookings stand where desks are to be blocked")]
     BookingsInTheWay {
         /// The first of them, at most [`crate::spaces::block::MAX_IN_THE_WAY`].
@@ -322,7 +322,7 @@ pub enum Refusal {
     /// Only addresses of some domains may register.
     #[error("addresses of this domain may not register")]
     EmailDomainRefused,
-    /// No invitation that can be used has that token: there is none, it is for somebody else, was used or has expired.
+    /// No usable invitation has this token: it does not exist, is for another address, was used or has expired.
     #[error("the invitation is not good, or not any more")]
     InviteInvalid,
     /// The password is right, and the user has a second factor.
@@ -334,7 +334,7 @@ pub enum Refusal {
     /// There is a second factor already.
     #[error("there is a second factor already")]
     SecondFactorOn,
-    /// What was asked takes a session that was opened not long ago.
+    /// The request requires a recently opened session.
     #[error("sign in again first: that was too long ago for this")]
     SignInTooOld,
     /// The emailed token is unknown, used, expired or replaced by a newer one.
@@ -343,8 +343,8 @@ pub enum Refusal {
     /// The address was verified before.
     #[error("the e-mail address is verified already")]
     EmailAlreadyVerified,
-    /// More timers are due than one entry fires, so nothing is decided yet. The proposer tries again with the same key;
-    /// this answer is not remembered.
+    /// More timers are due than one entry fires, so nothing is decided yet. The proposer retries with the same key; this reply
+    /// is not stored.
     #[error("what is due by now is still being done")]
     CatchingUp,
     /// One does not check in to that booking.
@@ -356,7 +356,7 @@ pub enum Refusal {
         /// From when on.
         opens_at: Instant,
     },
-    /// One cannot check in to it any more.
+    /// The booking's check-in window has closed.
     #[error("it is too late to check in")]
     CheckInTooLate {
         /// Until when one could.
@@ -368,7 +368,7 @@ pub enum Refusal {
     /// The user has no booking of that desk to check in to.
     #[error("the user has no booking here today")]
     NoBookingHere,
-    /// Nobody needs to wait: a desk that would do is free.
+    /// There is no need to wait, because a matching desk is free.
     #[error("there is a free desk, which can be booked")]
     SlotFree { desk: DeskId },
     /// Nothing is held for that entry of the waitlist.
@@ -380,7 +380,7 @@ pub enum Refusal {
     /// The desk or the user has another part of the same request at that time (rules 6 and 7 among themselves).
     #[error("the desk or the user is in the same request twice at that time")]
     AlreadyInRequest {
-        /// Which part of it, from 0.
+        /// The zero-based number of the part in the request.
         part: u16,
     },
     /// A seat of a group is in another space than the first one. Comes after [`Self::NotFound`].
@@ -395,7 +395,7 @@ pub enum Refusal {
         /// By this entry.
         wait: WaitId,
     },
-    /// What is to be removed has bookings that have not ended.
+    /// The item to remove has bookings that have not ended.
     #[error(
         "it has bookings that have not ended; send cancel_bookings: true to cancel those that have not started"
     )]
@@ -586,7 +586,7 @@ impl std::fmt::Display for Kind {
     }
 }
 
-/// Which limit of a user's bookings.
+/// A limit on a user's bookings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Quota {
     /// Bookings that haven't ended.

@@ -1,8 +1,8 @@
 //! Time reset: sets the cluster's time back after a wrong clock has moved it into the future.
 //!
-//! This runs once, on the state of a new cluster before its nodes start, so it is no command and its work is not bounded.
-//! A booking needs nothing: whether it is past is computed when it is read. What a timer did while the time was wrong
-//! stays done.
+//! This runs once, on the state of a new cluster before its nodes start, so it is no command and its work is not bounded. A
+//! booking needs nothing: whether it is past is computed when it is read. The effects of timers that fired while the time was
+//! wrong are not undone.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -25,8 +25,8 @@ use crate::{
     webhooks::Webhook,
 };
 
-/// Makes the state fit for a cluster whose time is `now`: no credential lasts longer than it was meant to, and no retry
-/// waits for the wrong time to come.
+/// Adjusts the state to a cluster whose time is `now`, so that no credential outlasts its lifetime and no retry waits for the
+/// wrong time.
 pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
     keys::answer::delete_after(store, now);
     update(store, keys::session::KIND, |session: &mut Session| {

@@ -9,7 +9,7 @@ use crate::store::{Order, Pair, Store, StoreMut};
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-/// What was written by key; `None` is removed.
+/// The written values by key; `None` marks a deletion.
 pub(crate) type Writes = BTreeMap<Vec<u8>, Option<Vec<u8>>>;
 
 /// Writes over a store that are seen here only.
@@ -52,7 +52,7 @@ impl Store for ScratchStore<'_> {
         };
         let range = (Bound::Included(from), end);
         let written: Vec<_> = self.written.range::<[u8], _>(range).collect();
-        // At most so many of the pairs under it are removed here, so that the first `limit` are among these.
+        // The writes here remove at most `written.len()` underlying entries, so this many include the first `limit` results.
         let enough = limit.saturating_add(written.len());
         let under = self.under.scan(from, to, order, enough);
         let mut pairs: BTreeMap<Vec<u8>, Vec<u8>> = under.into_iter().collect();

@@ -132,8 +132,8 @@ impl fmt::Debug for KeySecret {
     }
 }
 
-/// What the proposer drew at random for the secrets of one request. They follow from it, from a key that signs, and from the
-/// client's own `Idempotency-Key`, of which the state has no more than a hash.
+/// The proposer's random seed for the secrets of one request. The secrets are derived from the seed, a signing key and the
+/// client's `Idempotency-Key`, of which the state stores only a hash.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seed([u8; 16]);
 
@@ -162,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn debug_shows_nothing() {
+    fn debug_redacts_secrets() {
         let hash = PasswordHash::new("$argon2id$v=19$secret".to_owned()).unwrap();
         let shown = format!(
             "{hash:?} {:?} {:?} {:?} {:?}",
@@ -178,7 +178,7 @@ mod tests {
     }
 
     #[test]
-    fn what_verifies_and_signs_gets_what_was_put_in() {
+    fn secrets_expose_their_original_value() {
         let longest = format!("${}", "a".repeat(PasswordHash::MAX_BYTES - 1));
         let hash = PasswordHash::new(longest.clone()).unwrap();
         assert_eq!(hash.expose(), longest);

@@ -15,7 +15,7 @@ use std::ops::RangeInclusive;
 pub const MAX_DOMAINS: usize = 20;
 /// After how many days a guest's data is erased, unless set.
 pub const DEFAULT_GUEST_RETENTION_DAYS: u16 = 30;
-/// What that can be set to.
+/// The allowed range of the guest retention period.
 pub const GUEST_RETENTION_DAYS: RangeInclusive<u16> = 1..=365;
 /// After how many days past bookings can be made anonymous. Monthly limits count a user's bookings, so it is more than a month.
 pub const ANONYMIZE_AFTER_DAYS: RangeInclusive<u16> = 32..=3_650;
@@ -45,15 +45,15 @@ pub struct RetentionChange {
     pub anonymize_after_days: Option<Option<u16>>,
 }
 
-/// Who may register. An invitation lets its holder in under each of these; administrators and the operator may always make
-/// accounts.
+/// The registration policy. An invitation admits its holder under every policy, and administrators and the operator may always
+/// create accounts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Registration {
     /// Everybody.
     Open,
-    /// Who was invited.
+    /// Only invited people may register.
     Invitation,
-    /// Whose email address is of one of these domains, in order, each once.
+    /// People with an email address in one of these domains may register. The list is sorted and has no duplicates.
     Domains(Vec<MailDomain>),
 }
 
@@ -101,8 +101,7 @@ impl Settings {
 }
 
 impl Registration {
-    /// Whether somebody with this address may register without an invitation; `Ok` if so, else whether an invitation is what
-    /// it takes.
+    /// Returns `Ok` if this address may register without an invitation, or else the reason why not.
     pub(crate) fn admits(&self, email: &Email) -> Result<(), Closed> {
         match self {
             Registration::Open => Ok(()),
@@ -129,7 +128,7 @@ impl Registration {
     }
 }
 
-/// Why somebody may not register without an invitation.
+/// The reason why an address may not register without an invitation.
 pub(crate) enum Closed {
     /// Nobody may.
     Invitation,

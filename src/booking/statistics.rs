@@ -1,11 +1,10 @@
 //! Usage statistics: one small record of counters per desk and local month.
 //!
-//! It is kept up to date with every booking that is made, moved, cancelled or given back, in the same entry, so that looking
-//! at a year means reading twelve records a desk, whatever the number of bookings; and nothing of it names anybody, so it
-//! outlives accounts.
+//! The counts are updated in the same entry that creates, moves, cancels or releases a booking. A report on a year therefore
+//! reads twelve records for each desk, regardless of the number of bookings. The counts name no user, so they outlive accounts.
 //!
-//! A booking is stored whole in the month in which it starts, with hours and weekdays as the clock would go on from its start.
-//! Where a month ends and when clocks change takes time-zone data, so the service layer splits bookings there as it reads.
+//! A booking is stored whole in the month in which it starts, with hours and weekdays counted on from its start. Month ends and
+//! clock changes need time-zone data, so the service layer splits bookings there as it reads.
 
 use crate::{
     bookings::booking::Booking,
@@ -77,7 +76,7 @@ impl FromStr for Month {
     }
 }
 
-/// What is counted of a desk in a month, or of many of them together.
+/// The monthly counts of one desk, or the sum for several desks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Counts {
     /// Bookings that aren't cancelled.
@@ -97,7 +96,7 @@ pub struct Counts {
 }
 
 impl Counts {
-    /// What one booking counts for.
+    /// Returns the counts that one booking contributes.
     #[must_use]
     pub fn of(booking: &Booking) -> Counts {
         let mut counts = Counts::default();

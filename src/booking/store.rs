@@ -35,12 +35,12 @@ pub trait Store {
     }
 }
 
-/// A store that can be written. Reads see what was written.
+/// A writable store. Reads see earlier writes.
 pub trait StoreMut: Store {
     fn put(&mut self, key: &[u8], value: Vec<u8>);
 
-    /// Sets the value under a key that has none, such as one that names the very entry that is being applied. A
-    /// store may rely on it, and not look for what was there.
+    /// Sets the value of a key that has none, such as a key that contains the current entry's index. A store may rely on this
+    /// and skip the lookup of the old value.
     fn put_new(&mut self, key: &[u8], value: Vec<u8>) {
         self.put(key, value);
     }

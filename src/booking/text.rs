@@ -122,7 +122,7 @@ text!(
     email
 );
 text!(
-    /// What a user is called on the pages.
+    /// A user's name as the pages show it.
     DisplayName,
     100,
     line
@@ -134,7 +134,7 @@ text!(
     mail_domain
 );
 text!(
-    /// What a client calls itself when somebody signs in with it, so that they know it again in the list of sessions.
+    /// The name that a client gives at sign-in, so that the user can recognise it in the list of sessions.
     ClientLabel,
     120,
     line
@@ -146,13 +146,13 @@ text!(
     line
 );
 text!(
-    /// What stands on a desk (`A-12`) or on a floor plan.
+    /// The label of a desk (`A-12`), or a text on a floor plan.
     Label,
     24,
     line
 );
 text!(
-    /// What a booking is for, such as the subject of a meeting.
+    /// The title of a booking, such as the subject of a meeting.
     Title, 100, line
 );
 text!(
@@ -162,7 +162,7 @@ text!(
     line
 );
 text!(
-    /// What an administrator says to those whose bookings are cancelled.
+    /// An administrator's message to the users whose bookings are cancelled.
     Notice,
     280,
     line
@@ -175,7 +175,7 @@ text!(
     slug
 );
 text!(
-    /// What a desk has (`standing-desk`, `Большой экран`). In format 6 it is a [`Slug`].
+    /// An amenity of a desk (`standing-desk`, `Большой экран`). In format 6 it is a [`Slug`].
     Amenity,
     40,
     line,
@@ -332,7 +332,7 @@ mod tests {
     }
 
     #[test]
-    fn the_parts_of_an_email_have_lengths_of_their_own() {
+    fn email_parts_have_separate_length_limits() {
         let email = |local: usize, host: usize| {
             let text = format!("{}@{}.com", "a".repeat(local), "b".repeat(host));
             text.parse::<Email>()
@@ -343,7 +343,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_is_of_its_own_domain_only() {
+    fn address_matches_only_its_own_domain() {
         let email: Email = "anna@example.com".parse().unwrap();
         let is_of = |domain: &str| email.is_of(&domain.parse().unwrap());
         assert!(is_of("Example.COM"));
@@ -356,7 +356,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_shows_itself() {
+    fn text_displays_its_value() {
         let label: Label = "A-12".parse().unwrap();
         assert_eq!(format!("{label} {label:?}"), "A-12 \"A-12\"");
         assert_eq!(String::from(label), "A-12");

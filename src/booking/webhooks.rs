@@ -1,11 +1,11 @@
 //! Webhooks: subscriptions that deliver ledger events to other programs.
 //!
-//! A webhook is a cursor over the ledger with a URL. Its messages are a function of its record and the ledger ([`Webhook::wants`]),
-//! so a booking writes nothing for it, and no message can be lost or made up. The cursor advances only past delivered messages. A
-//! receiver that does not answer holds up only its own webhook, which is switched off after [`MAX_ATTEMPTS`] attempts and keeps its
-//! cursor. So nothing is skipped unless an admin moves the cursor.
+//! A webhook is a cursor over the ledger with a URL. Its messages are a function of its record and the ledger
+//! ([`Webhook::wants`]), so a booking writes nothing for it, and no message can be lost or made up. The cursor advances only
+//! past delivered messages. A receiver that does not respond delays only its own webhook, which is switched off after
+//! [`MAX_ATTEMPTS`] attempts and keeps its cursor. So nothing is skipped unless an admin moves the cursor.
 //!
-//! What is delivered is named by its record ([`MessageId`]): the same at every try, from every node, to every webhook.
+//! A message takes its id from its ledger record ([`MessageId`]), so the id is the same for every attempt, node and webhook.
 //!
 //! The secret that signs is needed in clear, at every delivery, by whichever node leads. No command carries one and no record
 //! holds one: it follows by a keyed hash from a key of the state, the webhook's id and a number that counts rotations.
@@ -26,9 +26,9 @@ use std::str::FromStr;
 
 /// The most webhooks of a cluster.
 pub const MAX_WEBHOOKS: usize = 32;
-/// How often what is next is tried before the webhook is switched off.
+/// The number of attempts to deliver the next message before the webhook is switched off.
 pub const MAX_ATTEMPTS: u16 = 12;
-/// The longest time between two tries, in milliseconds.
+/// The longest time between two attempts, in milliseconds.
 pub const MAX_RETRY_MS: u64 = 12 * HOUR_MS;
 /// The longest that an old secret signs beside the new one, in milliseconds.
 pub const MAX_OVERLAP_MS: u64 = 7 * DAY_MS;
@@ -76,7 +76,7 @@ impl Kinds {
     /// The kinds of these names.
     ///
     /// # Errors
-    /// There is none, or one is not the name of a kind that a webhook can be told of.
+    /// Fails if there are no names, or if a name is not an event kind that webhooks can receive.
     pub fn named<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<Kinds, KindsError> {
         let bits = names.into_iter().try_fold(0, |bits, name| {
             let place = KINDS.iter().position(|known| *known == name);
@@ -124,13 +124,13 @@ impl fmt::Debug for Kinds {
     }
 }
 
-/// Where a webhook delivers to: an absolute `http` or `https` URL in ASCII, with a host, without credentials or a fragment. It
-/// may hold what only its owner should know, so it shows itself in no log line.
+/// A webhook's destination: an absolute `http` or `https` URL in ASCII, with a host, without credentials or a fragment. It may
+/// contain a secret, so it is never logged.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct WebhookUrl(String);
 
-/// The text is no such address.
+/// The text is not a valid webhook URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error(
     "must be an absolute http or https URL of at most {MAX_URL_BYTES} bytes, without credentials or a fragment, \
@@ -184,12 +184,12 @@ impl fmt::Debug for WebhookUrl {
     }
 }
 
-/// What signs deliveries: 256 bits, known to the cluster and to the receiver.
+/// The 256-bit secret that signs deliveries, shared by the cluster and the receiver.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SigningSecret([u8; 32]);
 
 impl SigningSecret {
-    /// The secret of a webhook after so many rotations, under a key of the state.
+    /// Derives a webhook's secret for a generation from a key in the state.
     #[must_use]
     pub fn of(key: &KeySecret, webhook: WebhookId, generation: u16) -> SigningSecret {
         let mut hasher = blake3::Hasher::new_keyed(key.expose());
@@ -210,7 +210,7 @@ impl fmt::Debug for SigningSecret {
     }
 }
 
-/// The key that secrets follow from, given the first that signs access tokens.
+/// Derives the key for webhook secrets from the first key that signs access tokens.
 pub(crate) fn key_from(signing: &KeySecret) -> KeySecret {
     KeySecret::new(blake3::derive_key(
         "mesto 2026 secrets of webhooks",
@@ -223,20 +223,21 @@ pub enum State {
     Active,
     /// An administrator has switched it off.
     Paused,
-    /// It switched itself off, because its receiver took nothing for too long or said that it is gone for good.
+    /// The webhook was disabled automatically, because its receiver failed for too long or reported that it is permanently
+    /// gone.
     Disabled,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Webhook {
     pub id: WebhookId,
-    /// Of which space; `None` for all of them.
+    /// The webhook's space; `None` for all spaces.
     pub space: Option<SpaceId>,
     pub url: WebhookUrl,
     /// The subscribed kinds; `None` for all, including future ones.
     pub kinds: Option<Kinds>,
     pub state: State,
-    /// Which of its secrets signs, from 1.
+    /// The generation of the secret that signs, from 1.
     pub generation: u16,
     /// Until when the secret before that signs too.
     pub old_secret_until: Option<Instant>,
@@ -250,12 +251,12 @@ pub struct Webhook {
     pub delivered_at: Option<Instant>,
     /// The failures since the last success.
     pub failing: Option<Failing>,
-    /// Which administrator made it; `None` for the operator.
+    /// The administrator who created it; `None` for the operator.
     pub created_by: Option<UserId>,
     pub created_at: Instant,
-    /// Counts what administrators change, from 1.
+    /// Counts administrators' changes, from 1.
     pub version: u32,
-    /// Who last changed the URL or switched the webhook on, unless that was its creator.
+    /// The actor who last changed the URL or enabled the webhook, unless that was its creator.
     pub taken_over_by: Added<8, Actor>,
 }
 
@@ -264,17 +265,17 @@ pub struct Webhook {
 pub struct Failing {
     pub attempts: u16,
     pub tried_at: Instant,
-    /// When the next is; `None` if there is none.
+    /// The time of the next attempt; `None` if there is none.
     pub retry_at: Option<Instant>,
     pub trouble: Trouble,
 }
 
-/// Why a message was not delivered. Of the receiver's response, only the status is stored.
+/// Why a message was not delivered. Only the status of the receiver's response is stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Trouble {
-    /// The receiver answered, but not that it took it.
+    /// The receiver responded with a status other than success.
     Answered {
-        /// The status, which is none of 200 to 299.
+        /// The HTTP status, which is outside 200 to 299.
         status: u16,
     },
     /// The host has no address.
@@ -297,7 +298,7 @@ impl Trouble {
     }
 }
 
-/// What the ledger says about webhooks. Belongs to no space.
+/// A ledger event about a webhook. It belongs to no space.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WebhookEvent {
     pub webhook: WebhookId,
@@ -312,7 +313,7 @@ pub enum WebhookAction {
     Removed,
     /// It has a new secret.
     SecretRotated,
-    /// Somebody wants to see whether it works: this record is delivered to it.
+    /// A test was requested. This record is delivered to the webhook.
     Pinged,
     /// Something is delivered once more.
     Replayed,
@@ -335,18 +336,18 @@ named! { WebhookAction:
 pub enum WebhookCommand {
     /// Creates a webhook, which receives later events.
     Create {
-        /// Of which space; `None` for all of them.
+        /// The webhook's space; `None` for all spaces.
         space: Option<SpaceId>,
         url: WebhookUrl,
         /// The subscribed kinds; `None` for all.
         kinds: Option<Kinds>,
     },
-    /// Changes one; what is `None` stays.
+    /// Changes a webhook. `None` fields keep their values.
     Change {
         webhook: WebhookId,
         url: Option<WebhookUrl>,
         kinds: Option<Option<Kinds>>,
-        /// Whether it delivers. Switched on, it goes on where it stopped, at once.
+        /// Whether the webhook delivers. When enabled again, it resumes immediately where it stopped.
         enabled: Option<bool>,
         /// Refused if its version differs.
         expected_version: Option<u32>,
@@ -362,7 +363,7 @@ pub enum WebhookCommand {
     },
     /// Queues a test message.
     Ping {
-        /// Which; it must be active.
+        /// The webhook, which must be active.
         webhook: WebhookId,
     },
     /// Moves the cursor to a ledger index, back or ahead, but not beyond this entry.
@@ -376,8 +377,8 @@ pub enum WebhookCommand {
         /// A message that the webhook subscribes to.
         message: MessageId,
     },
-    /// Says how far one has come. Where its cursor isn't where the caller believes, nothing happens, and the answer says where it
-    /// is. System only.
+    /// Advances a webhook's cursor. If the cursor is not where the caller expects, nothing changes and the reply gives its
+    /// position. System only.
     Advance {
         webhook: WebhookId,
         progress: Progress,
@@ -389,11 +390,11 @@ pub enum WebhookCommand {
 pub struct Progress {
     /// The version that the dispatcher worked with: another version may want other messages.
     pub version: u32,
-    /// Where the caller believes the cursor to be.
+    /// The cursor position that the caller expects.
     pub from: u64,
-    /// Where it is to be.
+    /// The new cursor position.
     pub to: u64,
-    /// What was delivered once more, or cannot be, at most [`MAX_REDELIVERIES`].
+    /// The messages that were redelivered or cannot be, at most [`MAX_REDELIVERIES`].
     pub again: Vec<MessageId>,
     /// How many messages were delivered.
     pub delivered: u16,
@@ -448,7 +449,7 @@ impl Webhook {
             .collect()
     }
 
-    /// Whether something may be delivered now, if there is something.
+    /// Whether pending messages may be delivered now.
     #[must_use]
     pub fn is_ready(&self, now: Instant) -> bool {
         let waits = self.failing.and_then(|failing| failing.retry_at);
@@ -462,7 +463,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_secret_is_its_webhooks_and_its_generations_alone_and_shows_itself_to_nobody() {
+    fn secret_is_unique_per_webhook_and_generation_and_redacted() {
         let key = key_from(&KeySecret::new([7; 32]));
         let hook = WebhookId::assigned(5, 1);
         let secret = SigningSecret::of(&key, hook, 1);

@@ -67,8 +67,8 @@ pub enum AccessCommand {
         proof: FactorProof,
         recovery: Vec<TokenHash>,
     },
-    /// Turns a second factor off. The user, in a session that was opened not long ago; an admin for somebody else; the
-    /// operator.
+    /// Turns a second factor off. Allowed for the user in a recently opened session, for an admin on another user's account,
+    /// and for the operator.
     RemoveSecondFactor {
         user: UserId,
         /// The session in which the user asks.

@@ -10,7 +10,7 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// What a user may do beyond managing their own bookings.
+/// A user's permissions beyond managing their own bookings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Role {
     Member,
@@ -29,7 +29,7 @@ pub enum RoleKind {
 }
 
 impl Role {
-    /// What kind of role it is.
+    /// Returns the kind of this role.
     #[must_use]
     pub const fn kind(self) -> RoleKind {
         match self {
@@ -70,7 +70,7 @@ pub struct User {
     pub privacy: Added<7, Privacy>,
 }
 
-/// What other members may learn about a user. It does not restrict staff.
+/// A user's privacy settings towards other members. They do not restrict staff.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Privacy {
     /// Whether members see the user's name at the desks that the user books.
@@ -114,7 +114,7 @@ impl User {
     }
 }
 
-/// What a user's password is checked against.
+/// The stored hash that a user's password is checked against.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Credential {
     /// The hash of the password.
@@ -137,7 +137,7 @@ pub struct Session {
     pub rotated_at: Instant,
     /// When it ends unless refreshed before.
     pub expires_at: Instant,
-    /// What the client called itself at sign-in.
+    /// The name that the client gave at sign-in.
     pub label: Option<ClientLabel>,
     /// The identity provider through which it was opened.
     pub provider: Added<8, ProviderId>,

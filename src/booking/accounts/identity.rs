@@ -39,7 +39,7 @@ pub enum Identity {
     PasswordReset {
         user: UserId,
     },
-    /// Somebody signed in.
+    /// A user signed in.
     SessionOpened {
         user: UserId,
         session: SessionId,
@@ -222,7 +222,7 @@ named! { Identity:
 }
 
 impl Identity {
-    /// Whose account it is about.
+    /// Returns the user whose account the event concerns.
     #[must_use]
     pub const fn user(&self) -> Option<UserId> {
         match *self {

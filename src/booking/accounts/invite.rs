@@ -22,7 +22,7 @@ pub struct Invite {
     /// The only address that may use it; `None` for any holder of the token.
     pub email: Option<Email>,
     pub role: Role,
-    /// Which administrator made it; `None` for the operator.
+    /// The administrator who created it; `None` for the operator.
     pub created_by: Option<UserId>,
     pub created_at: Instant,
     pub expires_at: Instant,

@@ -16,8 +16,8 @@ pub const STEP_MS: u64 = MINUTE_MS / 2;
 pub const MAX_STEPS_OFF: u64 = 20;
 pub const MAX_RECOVERY_CODES: usize = 16;
 
-/// How long after a sign-in its session may do something that could lock the account's owner out. Somebody who finds a browser open
-/// must not be able to.
+/// How long after a sign-in its session may do something that could lock the account's owner out. The limit protects against a
+/// person who finds the browser open.
 pub const FRESH_SIGN_IN_MS: u64 = 15 * MINUTE_MS;
 
 /// The second factor of a user.
@@ -27,7 +27,7 @@ pub struct SecondFactor {
     pub secret: Wrappable<TotpSecret>,
     /// The index of the log entry that set it up: another one means another secret.
     pub made: u64,
-    /// When a first code showed that the app has the secret; until then it is not asked for.
+    /// The time at which a first code proved that the app has the secret. Until then, sign-in does not ask for a code.
     pub confirmed_at: Option<Instant>,
     /// The last time step of which a code was used.
     pub last_step: u64,
@@ -40,9 +40,9 @@ pub struct SecondFactor {
 pub enum FactorProof {
     /// A code of the app.
     Code {
-        /// Of the secret that was set up by this log entry.
+        /// The index of the log entry that set up the secret.
         made: u64,
-        /// Of this time step.
+        /// The time step of the code.
         step: u64,
     },
     /// A recovery code, by its hash.

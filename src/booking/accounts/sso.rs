@@ -100,7 +100,7 @@ pub struct LinkedIdentity {
     pub signed_in_at: Added<8, Instant>,
 }
 
-/// What a provider has said about a person, as the proposer has verified and mapped it.
+/// A provider's claims about a person, verified and mapped by the proposer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assertion {
     pub provider: ProviderId,

@@ -16,11 +16,11 @@ pub const MAX_API_TOKENS: usize = 50;
 /// A permission of an API token. The user's role restricts it further.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Scope {
-    /// Reading what the user may read.
+    /// Read access to everything that the user may read.
     Read,
     /// Making, changing and cancelling bookings.
     Book,
-    /// What administrators, and the front desk, do.
+    /// The actions of administrators and the front desk.
     Admin,
 }
 
@@ -166,7 +166,7 @@ pub struct OneTimeToken {
     pub user: UserId,
     pub purpose: Purpose,
     pub expires_at: Instant,
-    /// Set if the token was not emailed, but shown to somebody who passes it on.
+    /// Set if the token was not emailed, but shown to a person who passes it on.
     pub copied_by: Added<8, Copier>,
 }
 

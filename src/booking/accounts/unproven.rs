@@ -1,6 +1,6 @@
 //! Unproven addresses: anybody can register one, so the account may belong to somebody other than the address's owner.
 //!
-//! Staff are exempt: somebody gave them their role, and so vouched for them.
+//! Staff are exempt, because the person who gave them their role vouched for them.
 
 use super::account::{Role, User};
 use crate::{keys, store::Store};

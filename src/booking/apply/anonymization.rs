@@ -16,7 +16,7 @@ use crate::{
     },
 };
 
-/// How many bookings one step looks at.
+/// The number of bookings that one step examines.
 const STEP_BOOKINGS: usize = 100;
 const STEP_PAUSE_MS: u64 = 1_000;
 

@@ -1,9 +1,9 @@
 //! Creating and deleting blocks, which make desks unbookable for an interval.
 //!
-//! No booking overlaps a block. A booking is refused where a block is ([`crate::bookings::judge`]), and a block is refused where
-//! bookings are, with a list of them, unless the command asks to cancel them. That is not the default, so that a mistaken block
-//! throws nobody out. A booking that has started is never cancelled, since somebody sits there: the block must begin when it ends.
-//! The part of a block that has already passed is left out, so the past never changes.
+//! No booking overlaps a block. A booking that overlaps a block is refused ([`crate::bookings::judge`]). A block that overlaps
+//! bookings is refused with a list of them, unless the command asks to cancel them. Cancelling is not the default, so that a
+//! mistaken block evicts nobody. A booking that has started is never cancelled, because the desk is in use: the block must
+//! begin when the booking ends. The past part of a block is dropped, so the past never changes.
 
 use super::{Entry, full};
 use crate::{

@@ -19,7 +19,7 @@ use crate::{
     text::{Notice, Title},
 };
 
-/// Of how many bookings one entry erases the text.
+/// The maximum number of bookings whose text one entry erases.
 const MAX_ERASED: usize = 500;
 
 impl Entry<'_> {

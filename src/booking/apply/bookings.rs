@@ -248,7 +248,7 @@ impl Entry<'_> {
         Ok(Outcome::Booking(new))
     }
 
-    /// Keeps what a change is not about.
+    /// Copies the fields that a change does not affect.
     fn carry_over(&self, old: &Booking, new: &mut Booking) {
         // The desk may have another zone or kind by now, whose quotas a shorter booking was not asked about.
         if only_shrinks(old, (new.desk, new.interval)) {

@@ -83,7 +83,7 @@ impl Entry<'_> {
         Ok(Some(desks.map(|desk| desk.id).collect()))
     }
 
-    /// As many cancellable bookings as one entry cancels, and the time from which to look for more.
+    /// Returns as many cancellable bookings as one entry may cancel, and the time from which to resume.
     fn bookings_to_cancel(
         &self,
         space: SpaceId,

@@ -56,7 +56,7 @@ impl Entry<'_> {
         Ok(Outcome::Booking(self.mark_checked_in(booking)))
     }
 
-    /// Staff say that somebody has come, at any time from a day before the start until the booking ends or is released.
+    /// Records an arrival on behalf of staff, at any time from a day before the start until the booking ends or is released.
     pub(super) fn record_arrival(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
@@ -93,7 +93,7 @@ impl Entry<'_> {
         booking
     }
 
-    /// Books a desk from the running slot on for a caller who stands at it, unless a booking of theirs is due there.
+    /// Books a desk from the running slot on for a caller who is at the desk, unless a booking of theirs is due there.
     pub(super) fn book_at_desk(
         &mut self,
         desk: DeskId,
@@ -187,7 +187,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Removes that timer: the user has come, or need not come any more.
+    /// Removes the no-show timer, because the user has checked in or no longer needs to.
     pub(super) fn stop_awaiting_check_in(&mut self, booking: &Booking) {
         if let Some(timer) = no_show(booking) {
             self.disarm(timer);

@@ -63,7 +63,7 @@ impl Entry<'_> {
         let drafts = drafts(floor.desks, &hall.zones);
         let moved = self.put_floor_desks(&hall, drafts);
         let zones = hall.zones.iter().map(|zone| zone.id).collect();
-        // The rules of its zones are kept beside a hall, and are what its schedule rests on.
+        // A hall's zone rules are stored separately, and the schedule depends on them.
         let has_new_rules = self.schedule_revision(space)? != revision;
         if moved || has_new_rules || old.as_ref() != Some(&hall) {
             hall.version += 1;
@@ -82,7 +82,7 @@ impl Entry<'_> {
         Ok(space.schedule_revision)
     }
 
-    /// Writes those desks that differ from what is there; answers whether any did.
+    /// Writes the desks that differ from the stored ones, and returns whether any did.
     fn put_floor_desks(&mut self, hall: &Hall, drafts: Vec<DeskDraft>) -> bool {
         let is_as_drafted = |draft: &DeskDraft| {
             let desk = draft.id.and_then(|id| keys::desk::get(self.store, id));

@@ -76,9 +76,10 @@ impl Entry<'_> {
         Ok(Outcome::Group { group, bookings })
     }
 
-    /// The refusal of a group as its organiser may know it. A refused request is free and tells nobody, so a seat that must fail would
-    /// let a member try out whose a desk is and how much a colleague may book. Colleagues' seats are therefore judged again, as
-    /// anybody's. If that finds nothing, only their limits are in the way, and the first refusal stands.
+    /// Returns the refusal of a group that its organiser may see. A refused request costs nothing and notifies nobody, so a
+    /// member could add a seat that must fail in order to probe who owns a desk and how much a colleague may book. Colleagues'
+    /// seats are therefore judged again, as if for any user. If that finds no conflict, only their limits are exceeded, and the
+    /// first refusal is returned.
     fn refusal_for(
         &self,
         organiser: UserId,
@@ -255,12 +256,13 @@ impl Entry<'_> {
         keys::user_sheet::insert(scratch, passed.user, desk.kind(), stay);
     }
 
-    /// An id that no booking has yet: what was due before this command may have made some in this very entry.
+    /// Returns an id that no booking has yet. Timers that fired before this command may have created bookings in the same
+    /// entry.
     fn provisional_id(&self, number: u16) -> BookingId {
         BookingId::assigned(self.stamp.index, self.next_ordinal + number)
     }
 
-    /// What is in the way may be an earlier part of the same request, whose booking will never exist.
+    /// Adjusts a refusal whose conflict is an earlier part of the same request, because that part's booking will never exist.
     fn among_themselves(
         &self,
         passed: &[(u16, Passed<'_>)],
@@ -319,8 +321,8 @@ impl Entry<'_> {
         Ok(Outcome::Series { series, bookings })
     }
 
-    /// Cancels those that start at `from` or later and can still be given up; the others stay as they are, as do those that
-    /// were moved to a space where the caller has no say.
+    /// Cancels the bookings that start at `from` or later and can still be cancelled. The others stay, as do bookings that were
+    /// moved to a space where the caller has no authority.
     ///
     /// # Errors
     /// Some bookings are left and none can be cancelled: the refusal for the first of them.
@@ -369,7 +371,7 @@ fn in_order(occurrences: &[Placement]) -> bool {
         .all(|pair| starts(&pair[0]) < starts(&pair[1]))
 }
 
-/// Leaves out the reasons that would make the remembered answer longer than one value of the store.
+/// Drops the reasons that would make the stored reply larger than one value of the store.
 fn limit_reasons(conflicts: &mut [Conflict]) {
     let mut bytes = 0;
     for conflict in conflicts {

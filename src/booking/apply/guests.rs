@@ -36,7 +36,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Records that the booking's guest, if it has one who gets emails, is to be told.
+    /// Records that the booking's guest should get an email, if there is a guest who gets emails.
     pub(super) fn email_guest(&mut self, booking: &Booking, topic: Topic) {
         let guest = keys::booking_info::get(self.store, booking).guest;
         if guest.is_some_and(|guest| guest.emailed)
@@ -50,7 +50,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Whether a guest who has had an email can be told of a change. The answer is stored, so that the host can see it.
+    /// Whether a guest who has had an email may be emailed about a change. The result is stored, so that the host can see it.
     fn may_email_change(&mut self, booking: &Booking) -> bool {
         if !format::keeps_guests_informed(self.stamp.format) {
             return self.count_guest_email(booking, true);

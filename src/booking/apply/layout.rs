@@ -228,8 +228,7 @@ impl Entry<'_> {
         self.save_space(&space);
     }
 
-    /// Zones that are to change must be there, zones that are to go must be empty, and the desks
-    /// must still stand on the plan.
+    /// Checks that changed zones exist, removed zones are empty, and all desks still lie on the plan.
     fn check_zones(&self, old: Option<&Hall>, draft: &HallDraft) -> Result<(), Refusal> {
         let present: BTreeSet<ZoneId> = old
             .iter()

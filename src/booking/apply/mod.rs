@@ -66,8 +66,8 @@ use waitlist_promotion::Promotion;
 
 /// Housekeeping is done by every entry whose index is a multiple of this.
 const SWEEP_EVERY_ENTRIES: u64 = 8;
-/// How many forgotten answers of each kind one housekeeping removes: more than can have been
-/// added since the last one, so that sweeping catches up.
+/// The number of expired replies of each kind that one housekeeping pass removes. It exceeds the number that can be added
+/// between passes, so that sweeping catches up.
 const SWEPT_ANSWERS: usize = 32;
 
 /// Applies one log entry: a command's bytes in, a reply's bytes out.

@@ -20,8 +20,8 @@ use crate::{
     ledger::EventKind,
 };
 
-/// For how many bookings to come the reminders are set again when their user chooses another time; later ones keep the old
-/// time, and so have none.
+/// The maximum number of upcoming bookings whose reminders are reset when their user chooses another time. Later bookings keep
+/// the old time, and so get no reminder.
 const MAX_RESET: usize = 500;
 
 impl Entry<'_> {

@@ -18,7 +18,7 @@ use crate::{
 };
 
 impl Entry<'_> {
-    /// Ends a booking early. No rule is asked, since that takes nothing from anybody.
+    /// Ends a booking early. No rule is checked, because this takes nothing from other users.
     pub(super) fn end_booking(
         &mut self,
         id: BookingId,

@@ -93,7 +93,7 @@ impl Entry<'_> {
     }
 }
 
-/// Where a booking is counted.
+/// Returns the space, month and desk under which a booking is counted.
 fn place(booking: &Booking) -> (SpaceId, Month, DeskId) {
     (booking.space, Month::of(booking.local.date), booking.desk)
 }

@@ -1,10 +1,10 @@
 //! Timers: actions that the cluster's time triggers.
 //!
-//! Before an entry's command is decided, the timers that are due by its stamp fire, in order of due time, at most
-//! [`MAX_FIRED_PER_ENTRY`] of them; what they do is recorded as done by the system. If more are due, the command is not
-//! decided at all but refused with [`Refusal::CatchingUp`], which is not remembered: its proposer sends it again, and each
-//! try fires as many more. So every command that is decided sees a state in which everything has happened that was due by
-//! its stamp, as if time went by without steps, and the work of one entry stays bounded.
+//! Before an entry's command is decided, the timers that are due by its stamp fire in order of due time, at most
+//! [`MAX_FIRED_PER_ENTRY`] of them. Their effects are recorded with the system as actor. If more are due, the command is
+//! refused with [`Refusal::CatchingUp`], which is not stored: the proposer sends the command again, and each attempt fires
+//! another batch. So every decided command sees a state in which all timers due by its stamp have fired, as if time were
+//! continuous, and the work of one entry stays bounded.
 //!
 //! Nothing happens while nobody writes, so the leader proposes an empty command when a timer is due. A timer that fires long after
 //! that was therefore due during an outage. Users could not act then, so nobody loses a desk by such a timer: a user who had to
@@ -24,7 +24,7 @@ const MAX_FIRED_PER_ENTRY: usize = 32;
 const MAX_LATE_MS: u64 = 10_000;
 
 impl Entry<'_> {
-    /// Fires what is due.
+    /// Fires the timers that are due.
     ///
     /// # Errors
     /// More is due than one entry fires.

@@ -1,7 +1,7 @@
 //! Joining and leaving a waitlist, and confirming holds. `waitlist_promotion.rs` hands out the desks.
 //!
-//! An entry rests on the schedule by which it was placed. When that changes, the leader re-resolves the list
-//! ([`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist)); until then such entries are passed over.
+//! An entry depends on the schedule by which it was placed. When that changes, the leader re-resolves the list
+//! ([`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist)); until then such entries are skipped.
 
 use super::{
     Entry, full,
@@ -44,7 +44,7 @@ impl Entry<'_> {
         let hall = self.hall_of(&wanted)?;
         let desks = self.desks_of(&hall, &wanted);
         let one = desks.first().ok_or(Refusal::NotFound(Kind::Desk))?;
-        // All of them are of one space, which is what counts for who may act for whom.
+        // All the desks are in one space, which determines the users that the caller may act for.
         let user = user_booked_for(self.store, self.actor, for_user, one.id)?;
         let Search {
             free,
@@ -149,7 +149,7 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Takes an entry off its list; what is held for it is free.
+    /// Removes an entry from its waitlist, and frees any desk held for it.
     fn leave(&mut self, wait: &Wait) {
         self.forget_wait(wait);
         self.record(
@@ -307,7 +307,7 @@ impl Entry<'_> {
 
     // Schedules that change.
 
-    /// Whether somebody waits for any desk of that zone.
+    /// Whether any waitlist entry wants a desk of this zone.
     pub(super) fn is_waited_for(&self, space: SpaceId, zone: ZoneId) -> bool {
         let list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
         list.iter()
@@ -338,7 +338,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Places entries of a list by the schedule that is in force; those that have no place in it end.
+    /// Places waitlist entries again with the current schedule, and ends those that no longer fit.
     pub(super) fn resolve_waitlist(
         &mut self,
         space: SpaceId,
@@ -366,7 +366,7 @@ impl Entry<'_> {
             let wait = keys::wait::get(self.store, id).filter(|wait| wait.space == space);
             let Some(mut wait) = wait else { continue };
             let has_place = |placements: &ZonePlacements| {
-                // A held booking stands like any other, whatever the schedule says now.
+                // A held booking stays valid like any other, regardless of the current schedule.
                 placements.interval() == wait.placements.interval()
                     && (wait.held.is_some() || self.is_available(&wait.wanted, placements))
             };

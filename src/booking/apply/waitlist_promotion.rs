@@ -102,9 +102,9 @@ pub(super) struct Search {
     pub(super) free: Option<DeskId>,
     /// Whether some desk could be booked if it were not taken.
     pub(super) may_wait: bool,
-    /// Whether some desk could be booked but for the user's own bookings.
+    /// Whether only the user's own bookings prevented booking some desk.
     pub(super) passed_over: bool,
-    /// Why there is none.
+    /// The reason why no desk is available.
     pub(super) refusal: Option<Refusal>,
     /// How many desks were looked at.
     checks: usize,
@@ -260,7 +260,7 @@ impl Entry<'_> {
             }
         }
         self.note_passed_over(&given_up, &mut retries);
-        // Two users who gave something up may wait for the same: the one who came first comes first.
+        // Two users who gave up bookings may wait for the same desk, so keep the waitlist order.
         retries.sort_unstable();
         retries.dedup();
         for wait in retries {
@@ -269,7 +269,7 @@ impl Entry<'_> {
         self.actor = actor;
     }
 
-    /// The entries that were passed over, perhaps because of what their users have given up now.
+    /// Collects the skipped entries that may have conflicted with the bookings that their users have just given up.
     fn note_passed_over(
         &self,
         given_up: &BTreeSet<(UserId, SpaceId, Interval)>,
@@ -359,7 +359,7 @@ impl Entry<'_> {
         let mut last = after;
         for (id, listed) in list {
             let wants = |(desk, around, context): &&(Desk, Interval, Rc<ZoneContext>)| {
-                // An entry on an old schedule is passed over until it is re-resolved.
+                // An entry on an old schedule is skipped until it is re-resolved.
                 let is_fresh = listed.revision == context.space().schedule_revision;
                 is_fresh && listed.wanted.takes(desk) && around.overlaps(listed.interval)
             };

@@ -214,7 +214,7 @@ impl Entry<'_> {
         keys::webhook::get(self.store, id).ok_or(Refusal::NotFound(Kind::Webhook))
     }
 
-    /// Writes what an administrator changed.
+    /// Stores an administrator's change of a webhook.
     fn changed_webhook(
         &mut self,
         mut hook: Webhook,

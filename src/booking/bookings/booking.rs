@@ -63,7 +63,7 @@ pub struct Hold {
 pub enum BookingStatus {
     /// It holds its desk, and hasn't ended.
     Active,
-    /// It ended and wasn't cancelled; or nobody came, and its desk is free.
+    /// The booking ended without being cancelled, or was released as a no-show.
     Past,
     /// It was cancelled; its desk is free.
     Cancelled,
@@ -87,7 +87,7 @@ impl Booking {
         self.user == UserId::NOBODY
     }
 
-    /// The user whom the rules about a person judge: [`UserId::NOBODY`] for a guest.
+    /// Returns the user to whom the per-person rules apply: [`UserId::NOBODY`] for a guest.
     #[must_use]
     pub fn occupant(&self) -> UserId {
         if self.is_guest() {

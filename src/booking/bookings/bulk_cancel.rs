@@ -18,16 +18,16 @@ pub const MAX_BULK_CANCEL_BOOKINGS: usize = 100;
 /// After how many sheets of desks an entry stops looking, once the day it is at is through.
 pub const MAX_SHEETS_READ: usize = 2_048;
 
-/// Which bookings of a space are to be cancelled, and what their users are told.
+/// The bookings of a space to cancel, and the notice for their users.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BulkCancel {
-    /// Those that overlap this and haven't started.
+    /// Only bookings that overlap this interval and have not started.
     pub interval: Interval,
     /// Only in this hall.
     pub hall: Option<HallId>,
     /// Only at desks that are in this zone now.
     pub zone: Option<ZoneId>,
-    /// Only at these desks; all if there are none.
+    /// Only at these desks; all desks if the list is empty.
     pub desks: BTreeSet<DeskId>,
     /// The message for the users who lose a booking.
     pub notice: Option<Notice>,

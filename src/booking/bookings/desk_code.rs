@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_code_reads_back_and_is_its_desks_alone() {
+    fn desk_code_round_trips_and_is_unique_to_its_desk() {
         let secret = secret_from(&KeySecret::new([7; 32]));
         let desk = DeskId::assigned(5, 1);
         let code = DeskCode::of(&secret, desk);
@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_code_is_refused() {
+    fn malformed_code_is_refused() {
         for text in [
             "",
             "000000000000000",

@@ -1,7 +1,7 @@
 //! Dry run: checks a booking or a registration against every rule without making it.
 //!
-//! It judges by the same `Case` as apply, and changes nothing. What it says is true of the state that it looks at; by the
-//! time the booking is asked for, others may have been there.
+//! A dry run uses the same `Case` as `apply`, and changes nothing. Its result holds for the state that it reads; other bookings
+//! may be made before the real request.
 
 use super::{
     booking::Booking,
@@ -29,7 +29,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Question {
     pub actor: Actor,
-    /// For whom, if not for the actor; nothing where a booking moves.
+    /// The user to book for, if not the actor. Unused for a move.
     pub for_user: Option<UserId>,
     pub desk: DeskId,
     /// The booking that would move there; `None` for a new one.
@@ -56,7 +56,7 @@ struct Occupant {
 }
 
 impl Occupant {
-    /// No user has this id, so none has bookings that would count or be passed over.
+    /// No user has this id, so none has bookings that would count or be excluded.
     const NOBODY: Occupant = Occupant {
         user: UserId::NOBODY,
         host: None,
@@ -132,7 +132,7 @@ pub struct DeskFilter<'a> {
     /// The active format.
     format: u32,
     occupant: Occupant,
-    /// Who asks, if that is known.
+    /// The caller, if known.
     actor: Option<Actor>,
     /// The rules that are not asked.
     waived: &'static [Rule],
@@ -154,8 +154,8 @@ impl<'a> DeskFilter<'a> {
         }
     }
 
-    /// For a user who looks for the desks of a group. Staff book for anybody. A member gets what their plan and quotas allow, but one
-    /// who has a desk at that time is looking for colleagues, whose quotas are their own.
+    /// For a user who searches for a group's desks. Staff may book for anyone. A member is limited by their plan and quotas,
+    /// unless they already have a desk at that time: then the search is for colleagues, who have their own quotas.
     #[must_use]
     pub fn for_organiser(
         store: &'a dyn Store,
@@ -181,10 +181,11 @@ impl<'a> DeskFilter<'a> {
         filter
     }
 
-    /// For whom the question names, by all rules. Rights are those at the question's desk, so it is good for the desks of that space.
+    /// For the user that the question names, with all rules. Rights are checked at the question's desk, so the result is valid
+    /// for the desks of that space.
     ///
     /// # Errors
-    /// The caller may not ask that, or there is no such user or booking.
+    /// Fails if the caller may not ask this, or if the user or booking does not exist.
     pub fn for_question(
         store: &'a dyn Store,
         now: Instant,
@@ -242,11 +243,11 @@ pub fn check_registration(
     }
 }
 
-/// What each rule says, in order of precedence: the first that is broken is what apply would answer with. Rules about the
-/// booking that moves are left out for a new one.
+/// Returns the verdict of each rule, in order of precedence. The first broken rule is the refusal that `apply` would return.
+/// Rules about a moved booking are omitted for a new one.
 ///
 /// # Errors
-/// What comes before all of them: the caller may not ask that, or there is no such user, booking or desk.
+/// Fails before any rule is checked if the caller may not ask this, or if the user, booking or desk does not exist.
 pub fn check(
     store: &dyn Store,
     now: Instant,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 /// A user's feed. Its token grants the feed and nothing else, and only the token's hash is stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Feed {
-    /// The hash of the one token that is good.
+    /// The hash of the only valid token.
     pub token_hash: TokenHash,
     /// When that token was made.
     pub created_at: Instant,

@@ -1,7 +1,7 @@
 //! Group bookings (several desks at once) and series (recurring bookings of one desk).
 //!
-//! Each is one log entry and all or nothing. What comes of it are ordinary bookings, each with its own user, version and
-//! events, which say what they belong to; the record here says who may cancel them together.
+//! Each is one atomic log entry. It creates ordinary bookings, each with its own user, version and events, and a reference to
+//! its group or series. The record here says who may cancel them together.
 //!
 //! The bookings of a group or series are not listed in it: ids of one entry are numbered in a row, so they are the ones that
 //! follow its own id.
@@ -18,14 +18,14 @@ use serde::{Deserialize, Serialize};
 
 /// The most seats of one group.
 pub const MAX_SEATS: usize = 20;
-/// The most bookings of one series: as many as one remembered answer holds, changed ones included.
+/// The maximum number of bookings in a series: as many as fit in one stored reply, changed bookings included.
 pub const MAX_OCCURRENCES: usize = 40;
 
 /// A seat of a group to be booked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seat {
     pub desk: DeskId,
-    /// Whose it will be, by address; `None` is the caller.
+    /// The email address of the seat's user; `None` means the caller.
     pub guest: Option<Email>,
     /// The group's interval, placed by the rules of the desk's zone.
     pub placement: Placement,
@@ -35,9 +35,9 @@ pub struct Seat {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Group {
     pub id: GroupId,
-    /// Where its desks were.
+    /// The space of the group's desks.
     pub space: SpaceId,
-    /// Who made it, and may cancel all of it.
+    /// The user who made the group and may cancel all of it.
     pub organiser: UserId,
     pub created_at: Instant,
     /// How many bookings it has, cancelled ones included.
@@ -48,7 +48,7 @@ pub struct Group {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Series {
     pub id: SeriesId,
-    /// Where its desk was.
+    /// The space of the series' desk.
     pub space: SpaceId,
     /// The desk that it was made for.
     pub desk: DeskId,
@@ -80,7 +80,7 @@ fn following(number: u64, size: u16) -> impl Iterator<Item = BookingId> + use<> 
 /// Why one seat of a group, or one occurrence of a series, was refused.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Conflict {
-    /// Which one of those that were asked for, from 0.
+    /// The zero-based number of the part in the request.
     pub part: u16,
     pub refusal: Refusal,
 }

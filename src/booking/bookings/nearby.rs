@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 pub struct Cluster {
     /// The sum of the distances between any two, in plan units.
     pub spread: u64,
-    /// Which places, by number, in order.
+    /// The numbers of the places, in order.
     pub members: Vec<usize>,
 }
 
@@ -49,7 +49,7 @@ fn star(places: &[Point], centre: usize, size: usize) -> Cluster {
         .map(|place| squared(places[centre], *place))
         .zip(0..)
         .collect();
-    // The centre may share its place with others, and comes first all the same.
+    // The centre comes first even if other desks have the same position.
     nearest[centre].0 = 0;
     nearest.swap(0, centre);
     if size > 1 {
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn sets_that_are_near_together_come_first_and_apart_from_each_other() {
+    fn compact_sets_come_first_and_are_disjoint() {
         let row = places(&[
             (0, 0),
             (10, 0),
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn distances_are_those_of_the_plan() {
+    fn distances_follow_the_plan() {
         let corners = places(&[(3, 0), (0, 4), (0, 0)]);
         assert_eq!(squared(corners[0], corners[1]), 25);
         assert_eq!(spread(&corners, &[0, 1, 2]), 5 + 3 + 4);

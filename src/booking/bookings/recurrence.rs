@@ -1,4 +1,4 @@
-//! Recurrence rules: every so many days or weeks, on given weekdays, until a date.
+//! Recurrence rules: every N days or weeks, on given weekdays, until a date.
 //!
 //! A series stores its rule for display. The proposer computes the dates, which travel in the command.
 //!
@@ -10,7 +10,7 @@ use std::fmt;
 
 const DAY_NAMES: [&str; 7] = ["MO", "TU", "WE", "TH", "FR", "SA", "SU"];
 
-/// What is counted from one time to the next.
+/// The unit of the interval between occurrences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Frequency {
     /// Days.
@@ -36,7 +36,7 @@ impl Weekdays {
     /// These days, 0 for Monday to 6 for Sunday.
     ///
     /// # Errors
-    /// There is none, or one that there is not.
+    /// Fails if there are no days, or a number is not a weekday.
     pub fn new(days: impl IntoIterator<Item = u8>) -> Result<Weekdays, NoWeekday> {
         let mut set = 0;
         for day in days {
@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn there_is_always_a_weekday() {
+    fn weekday_set_is_never_empty() {
         for days in [&[][..], &[7], &[0, 200]] {
             assert_eq!(Weekdays::new(days.iter().copied()), Err(NoWeekday));
         }

@@ -115,7 +115,7 @@ impl<L: Line> Sheet<L> {
         is_there
     }
 
-    /// What is stored of it; of an empty one, nothing.
+    /// Returns the bytes to store, or `None` for an empty sheet.
     pub(crate) fn into_bytes(self) -> Option<Vec<u8>> {
         (self.len() > 0).then_some(self.bytes)
     }
@@ -167,7 +167,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn a_sheet_does_what_a_list_would(
+        fn sheet_behaves_like_a_list(
             steps in prop::collection::vec((0..20_u64, 1..4_u64, 0..2_u64, any::<bool>()), 0..200),
         ) {
             let (mut sheet, mut list) = (Sheet::default(), Vec::<Taken>::new());
@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn only_whole_lines_of_this_version_are_a_sheet() {
+    fn sheet_needs_whole_lines_and_a_known_version() {
         let decode = Sheet::<Taken>::decode;
         assert_eq!(decode(vec![]), Err(DecodeError::Empty));
         assert_eq!(decode(vec![1]), Err(DecodeError::UnknownVersion(1)));

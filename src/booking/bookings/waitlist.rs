@@ -22,7 +22,7 @@ pub const MAX_WAITS_PER_USER: usize = 20;
 pub const MAX_WAITS_PER_SPACE: usize = 1_000;
 /// The most entries that one [`Command::ResolveWaitlist`](crate::Command::ResolveWaitlist) re-resolves.
 pub const MAX_RESOLVED: usize = 16;
-/// How long a desk is held for somebody who has to confirm it, in milliseconds; until the interval starts at the most.
+/// How long a desk is held for a user to confirm it, in milliseconds. A hold ends at the interval's start at the latest.
 pub const HOLD_MS: u64 = 15 * MINUTE_MS;
 
 /// A waitlist entry.
@@ -38,11 +38,11 @@ pub struct Wait {
     /// Whether the desk is only held until it is confirmed.
     pub hold: bool,
     pub created_at: Instant,
-    /// What is held now, if something is.
+    /// The current hold, if any.
     pub held: Option<Held>,
 }
 
-/// A desk that is held for somebody.
+/// A desk that is held for a waitlist entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Held {
     pub booking: BookingId,
@@ -58,7 +58,7 @@ pub struct Wanted {
     pub zone: Option<ZoneId>,
     /// Only this one.
     pub desk: Option<DeskId>,
-    /// Only those that have all of these; at most [`MAX_FEATURES`].
+    /// Only desks with all of these amenities; at most [`MAX_FEATURES`].
     pub features: BTreeSet<Amenity>,
     /// See [`Wanted::kind()`].
     pub kind: Added<7, DeskKind>,
@@ -97,7 +97,7 @@ impl Wanted {
         }
     }
 
-    /// Whether the two may want the same desk; `zone_of` says where a desk stands.
+    /// Whether the two may want the same desk. `zone_of` returns a desk's zone.
     #[must_use]
     pub fn competes(&self, other: &Wanted, zone_of: impl Fn(DeskId) -> Option<ZoneId>) -> bool {
         if self.hall != other.hall {
@@ -112,7 +112,7 @@ impl Wanted {
         let zone = |wanted: &Wanted| wanted.zone.or_else(|| wanted.desk.and_then(&zone_of));
         match (zone(self), zone(other)) {
             (Some(one), Some(another)) => one == another,
-            // A desk without a zone is in no zone that somebody waits for.
+            // A desk without a zone never matches a wait for a zone.
             _ => {
                 let outside = |wanted: &Wanted| wanted.desk.is_some() && zone(wanted).is_none();
                 !(outside(self) && other.zone.is_some() || outside(other) && self.zone.is_some())
@@ -175,7 +175,7 @@ impl ZonePlacements {
     }
 }
 
-/// Whether what is wanted is within bounds.
+/// Whether the request is within the limits.
 #[must_use]
 pub fn is_within_bounds(wanted: &Wanted) -> bool {
     wanted.features.len() <= MAX_FEATURES

@@ -41,7 +41,7 @@ impl fmt::Display for ImageId {
     }
 }
 
-/// What an image is for. No two owners share one.
+/// The owner of an image. No two owners share an image.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ImageOwner {
     Logo,

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use self::image::ImageId;
 use crate::text::Name;
 
-/// What pages and emails show in place of the product's own name, colour and logo.
+/// The name, colour and logo that pages and emails show in place of the product's own.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Branding {
     pub name: Option<Name>,

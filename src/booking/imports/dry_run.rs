@@ -24,7 +24,7 @@ pub struct DryRun {
 }
 
 impl DryRun {
-    /// What `apply` would answer to the batch after the earlier ones.
+    /// Returns the outcome that `apply` would give for this batch after the earlier batches.
     pub fn run(
         &mut self,
         store: &dyn Store,

@@ -23,7 +23,7 @@ use crate::{
     store::Store,
 };
 
-/// What a row asks for.
+/// The change that a row requests.
 pub(crate) enum Change<New, Old> {
     Create(New),
     Update(Old),
@@ -36,7 +36,7 @@ pub(crate) struct MemberVerdict {
     pub(crate) is_uninvited: bool,
 }
 
-/// Checks what holds for a batch as a whole.
+/// Checks the conditions that apply to a batch as a whole.
 pub(crate) fn batch(store: &dyn Store, actor: Actor, batch: &Batch) -> Result<(), Refusal> {
     require_admin(store, actor)?;
     match batch {
@@ -105,7 +105,7 @@ pub(crate) fn member(
     })
 }
 
-/// A booking that is stored already passes whatever the rules say by now.
+/// A booking that is already stored passes regardless of the current rules.
 pub(crate) fn booking(
     store: &dyn Store,
     (stamp, actor): (Stamp, Actor),
@@ -169,7 +169,7 @@ fn stored(store: &dyn Store, space: SpaceId, row: &ImportRow) -> Option<Booking>
     keys::booking::get(store, taken.booking).filter(|booking| booking.user == row.user)
 }
 
-/// Whether a stored booking is for the row's guest. What the row does not say, or what has been erased, is no difference.
+/// Whether a stored booking is for the row's guest. Fields that the row omits or that have been erased are not compared.
 fn has_guest_of(store: &dyn Store, booking: &Booking, row: &BookingRow) -> bool {
     let Some(guest) = &row.guest.0 else {
         return true;

@@ -20,9 +20,10 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// The most members in one batch: so many of the longest fit into a command.
+/// The maximum number of members in one batch. This many of the longest rows fit into a command.
 pub const MAX_MEMBER_ROWS: usize = 180;
-/// The most bookings in one batch: so many of the longest fit into a command, and so many refusals into a stored reply.
+/// The maximum number of bookings in one batch. This many of the longest rows fit into a command, and this many refusals into a
+/// stored reply.
 pub const MAX_BOOKING_ROWS: usize = 250;
 /// The longest row with a guest takes no more room in a command than this many of the longest without one.
 pub const ROWS_PER_GUEST: usize = 3;

@@ -3,14 +3,13 @@
 //! Key: `0x40`, kind of dedup key 1 (0 client's, 1 node's), generation 4, dedup key 16.
 //! Value: [`Answer`].
 //!
-//! Time is cut into generations of a day. An answer is stored in the generation in which it was
-//! given and looked up in that and the one before, so it is found for one to two days. Older
-//! generations are at the front of their key space, where a few are swept away with every few
-//! commands.
+//! Time is divided into generations of one day. A reply is stored in the current generation and looked up in the current and
+//! the previous one, so it is found for one to two days. Older generations are at the front of their key space, where a few
+//! replies are removed every few commands.
 //!
-//! A node asks again within seconds, but between its two tries another node may have come to lead
-//! whose clock is ahead by hours. An answer that is forgotten then is a booking made twice, or one
-//! that its owner is told somebody else has. So nodes' keys live as long as clients'.
+//! A node retries within seconds, but between two attempts a node whose clock is hours ahead may become the leader. A reply
+//! that expired then would cause a duplicate booking, or tell its owner that another user has the desk. So nodes' keys live as
+//! long as clients' keys.
 
 use crate::{
     Stamp, codec,
@@ -32,7 +31,7 @@ const GENERATION_MS: u64 = DAY_MS;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Answer {
     pub(crate) fingerprint: Fingerprint,
-    /// The log index at which it was answered.
+    /// The log index at which the reply was given.
     pub(crate) index: u64,
     pub(crate) result: Result<Outcome, Refusal>,
     /// The source of its secrets. It expires with the reply, so a later request gets other secrets.
@@ -76,7 +75,7 @@ fn key(key_space: u8, generation: u32, bytes: &[u8; 16]) -> super::Key {
     super::key(KIND, &[&[key_space], &generation.to_be_bytes(), bytes])
 }
 
-/// The answer that was given under a key in this generation or the one before.
+/// Returns the reply stored under a key in this generation or the previous one.
 pub(crate) fn get(store: &dyn Store, dedup: DedupKey, now: Instant) -> Option<Answer> {
     let (key_space, bytes) = parts(dedup);
     let current = generation(now);
@@ -90,7 +89,7 @@ pub(crate) fn get(store: &dyn Store, dedup: DedupKey, now: Instant) -> Option<An
     in_generation(current).or_else(|| in_generation(current.checked_sub(1)?))
 }
 
-/// Stores the answer of a key for which [`get`] has just found none.
+/// Stores the reply for a key for which [`get`] has just found none.
 pub(crate) fn put_new(store: &mut dyn StoreMut, dedup: DedupKey, now: Instant, answer: &Answer) {
     let (key_space, bytes) = parts(dedup);
     super::put_new_bytes(
@@ -100,12 +99,12 @@ pub(crate) fn put_new(store: &mut dyn StoreMut, dedup: DedupKey, now: Instant, a
     );
 }
 
-/// The moment from which the answers that were given until `now` can't be found any more.
+/// Returns the time at which all replies given up to `now` have expired.
 pub(crate) fn expiry(now: Instant) -> Instant {
     Instant::from_ms(u64::from(generation(now)) * GENERATION_MS).plus_ms(2 * GENERATION_MS)
 }
 
-/// Removes at most `limit` answers of each key space that can't be found any more. Returns whether more may be left.
+/// Removes at most `limit` expired replies from each key space. Returns whether more may be left.
 pub(crate) fn sweep(store: &mut dyn StoreMut, now: Instant, limit: usize) -> bool {
     let Some(previous) = generation(now).checked_sub(1) else {
         return false;
@@ -123,7 +122,7 @@ pub(crate) fn sweep(store: &mut dyn StoreMut, now: Instant, limit: usize) -> boo
     has_more
 }
 
-/// Removes the answers of generations that have not begun yet.
+/// Removes the replies of generations that have not begun yet.
 pub(crate) fn delete_after(store: &mut dyn StoreMut, now: Instant) {
     for key_space in [CLIENT, NODE] {
         let from = key(key_space, generation(now) + 1, &[0; 16]);

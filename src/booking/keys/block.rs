@@ -1,6 +1,7 @@
 //! Blocks, by space, oldest first.
 //!
-//! Key: `0x24`, space 8, block 8. Value: [`Block`]. Blocks that have ended are kept for a while, for people to look at.
+//! Key: `0x24`, space 8, block 8. Value: [`Block`]. Blocks that have ended are kept for a while, so that people can review
+//! them.
 
 use crate::{
     ids::{BlockId, SpaceId},

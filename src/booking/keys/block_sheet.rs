@@ -54,7 +54,7 @@ pub(crate) fn of_space(store: &dyn Store, space: SpaceId) -> BTreeMap<DeskId, Ve
     pairs.iter().map(|(key, value)| row(key, value)).collect()
 }
 
-/// Enters a block, and takes off those that have ended.
+/// Adds a block, and removes the blocks that have ended.
 pub(crate) fn insert(
     store: &mut dyn StoreMut,
     space: SpaceId,

@@ -1,6 +1,6 @@
 //! Statistics of a desk's bookings in a local month.
 //!
-//! Key: `0x51`, space 8, month 4 (since January 1970), desk 8. Value: [`Counts`]. Where nothing is counted there is no record.
+//! Key: `0x51`, space 8, month 4 (since January 1970), desk 8. Value: [`Counts`]. There is no record if all counts are zero.
 //!
 //! A month of a space is one scan. How it is kept: see [`Counts`].
 
@@ -20,7 +20,7 @@ fn key((space, month, desk): (SpaceId, Month, DeskId)) -> super::Key {
     )
 }
 
-/// Changes what is counted of a desk in a month.
+/// Updates a desk's counts for a month.
 pub(crate) fn change(
     store: &mut dyn StoreMut,
     place: (SpaceId, Month, DeskId),
@@ -36,7 +36,7 @@ pub(crate) fn change(
     }
 }
 
-/// What is counted of each desk of a space in a month, in order of desk.
+/// Returns the counts of each desk of a space for a month, ordered by desk.
 pub(crate) fn of_month(store: &dyn Store, space: SpaceId, month: Month) -> Vec<(DeskId, Counts)> {
     let prefix = super::key(
         KIND,

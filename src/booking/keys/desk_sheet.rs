@@ -1,8 +1,8 @@
 //! Desk sheets: when a desk is taken on one UTC day.
 //!
-//! Key: `0x22`, space 8, UTC day 4, desk 8. Value: a [`Sheet`] of [`Taken`]: the
-//! bookings, not cancelled, that touch the day, each with its whole interval. A booking across
-//! midnight stands on both days' sheets. A desk without bookings on a day has no sheet.
+//! Key: `0x22`, space 8, UTC day 4, desk 8. Value: a [`Sheet`] of [`Taken`]: the bookings, not cancelled, that touch the day,
+//! each with its whole interval. A booking across midnight is on both days' sheets. A desk without bookings on a day has no
+//! sheet.
 //!
 //! So whether a desk is free is one read for each day that the interval touches, and the
 //! availability of a whole space on a day is one scan.
@@ -59,7 +59,7 @@ fn key(space: SpaceId, day: UtcDay, desk: DeskId) -> super::Key {
     )
 }
 
-/// What the keys of all sheets of a day begin with.
+/// The length of the key prefix that all sheets of a day share.
 pub(super) const DAY_PREFIX_BYTES: usize = 1 + 8 + 4;
 
 /// See [`DAY_PREFIX_BYTES`].
@@ -162,7 +162,7 @@ mod tests {
     use crate::Instant;
 
     #[test]
-    fn a_booking_hinders_as_far_as_the_buffer_reaches() {
+    fn booking_conflicts_extend_over_its_buffer() {
         let at = |minute| Instant::from_ms(minute * MINUTE_MS);
         let hour_from = |minute| Interval::new(at(minute), at(minute + 60)).expect("in order");
         let taken = Taken {

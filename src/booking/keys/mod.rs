@@ -255,7 +255,7 @@ pub(super) fn read<T: DeserializeOwned>(key: &[u8], bytes: &[u8]) -> T {
     readable(key, codec::decode(bytes))
 }
 
-/// What was read under a key, which must have been readable.
+/// Unwraps a value decoded from `key`, and panics if decoding failed.
 pub(super) fn readable<T>(key: &[u8], read: Result<T, codec::DecodeError>) -> T {
     match read {
         Ok(value) => value,
@@ -266,7 +266,7 @@ pub(super) fn readable<T>(key: &[u8], read: Result<T, codec::DecodeError>) -> T 
     }
 }
 
-/// The sheet under a key; an empty one where there is none.
+/// Returns the sheet under a key, or an empty sheet if there is none.
 fn get_sheet<L: Line>(store: &dyn Store, key: &[u8]) -> Sheet<L> {
     store
         .get(key)
@@ -329,7 +329,7 @@ mod tests {
     use crate::{ids::SpaceId, instant::UtcDay};
 
     #[test]
-    fn what_says_what_can_be_booked_bears_a_mark() {
+    fn keys_that_affect_availability_are_marked() {
         let layout: Vec<u8> = (0..=u8::MAX)
             .filter(|kind| mark(&[*kind; 21]) == Some(LAYOUT_MARK))
             .collect();
@@ -344,7 +344,7 @@ mod tests {
 
     #[test]
     #[should_panic(expected = "more than the store takes")]
-    fn a_value_that_no_store_takes_is_not_written() {
+    fn oversized_value_is_not_written() {
         let mut store = crate::store::MemoryStore::new();
         put_bytes(&mut store, &[1], vec![0; MAX_VALUE_BYTES]);
         put_bytes(&mut store, &[1], vec![0; MAX_VALUE_BYTES + 1]);

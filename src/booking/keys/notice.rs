@@ -2,9 +2,9 @@
 //!
 //! Key: `0x54`, log index 8. Value: [`StoredNotice`].
 //!
-//! A cancelled booking's last change is its cancellation, so its index leads to the notice: it needs no field for what few
-//! have. An entry may end other bookings as well (a hold that expires, one that nobody came to), and nothing was said of those,
-//! so the notice names the bookings that it is about.
+//! A cancelled booking's last change is its cancellation, so that index locates the notice, and bookings need no field for this
+//! rare value. The same entry may also end other bookings (an expired hold, a no-show) to which the notice does not apply, so
+//! the notice lists its bookings.
 
 use crate::{
     bookings::bulk_cancel::MAX_BULK_CANCEL_BOOKINGS,

@@ -22,7 +22,7 @@ pub(crate) enum PendingWork {
     /// Desks are free, and the list was looked at up to an entry.
     Freed {
         space: SpaceId,
-        /// Which desks, and when; few enough for one value.
+        /// The freed desks and intervals, few enough to fit in one value.
         freed: Vec<(DeskId, Interval)>,
         /// The last entry that was looked at.
         after: Option<WaitId>,

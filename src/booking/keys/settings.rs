@@ -9,7 +9,7 @@ use crate::{
 
 const KIND: u8 = 0x0d;
 
-/// What is set; the defaults where nothing was.
+/// Returns the stored settings, or the defaults if none are stored.
 pub(crate) fn get(store: &dyn Store) -> Settings {
     super::get(store, &[KIND]).unwrap_or_default()
 }

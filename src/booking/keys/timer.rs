@@ -21,9 +21,9 @@ pub(crate) enum TimerKind {
     WaitEnds = 3,
     /// Resumes waitlist promotion. The id names the pending work.
     PendingWork = 4,
-    /// Somebody is reminded of a booking. The id is the booking's.
+    /// Reminds a user of a booking. The id is the booking's.
     Reminder = 5,
-    /// Somebody was reminded of a booking that starts then; nothing happens any more. The id is the booking's.
+    /// Marks a booking that starts at this time as reminded. Firing it does nothing. The id is the booking's.
     Reminded = 6,
     /// Erases a guest's data if its time has come. The id is the booking's.
     GuestExpires = 16,
@@ -40,7 +40,7 @@ pub(crate) struct Timer {
     /// When; not before.
     pub(crate) due: Instant,
     pub(crate) kind: TimerKind,
-    /// To what, as its kind says.
+    /// The id of the timer's subject, whose type depends on the kind.
     pub(crate) id: u64,
 }
 

@@ -32,7 +32,7 @@ pub struct Stay {
     pub zone: Option<ZoneId>,
 }
 
-/// Stands for no zone. No id has it: the first entry of a log is no command.
+/// Represents no zone. No id has this number, because the first entry of a log is not a command.
 const NO_ZONE: u64 = 0;
 
 impl Line for Stay {

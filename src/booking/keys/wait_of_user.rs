@@ -1,7 +1,7 @@
 //! The waitlist entries of a user, oldest first.
 //!
-//! Key: `0x2e`, user 8, wait 8. Value: one byte, 1 if a desk that would do could be had but for what the user has booked: such
-//! an entry was passed over, and is looked at again when the user gives something up. Few:
+//! Key: `0x2e`, user 8, wait 8. Value: one byte, 1 if only the user's own bookings kept the entry from a matching desk. Such an
+//! entry was skipped, and is checked again when the user gives up a booking. A user has at most
 //! [`MAX_WAITS_PER_USER`](crate::bookings::waitlist::MAX_WAITS_PER_USER).
 
 use crate::{
@@ -18,12 +18,12 @@ fn key(user: UserId, id: WaitId) -> super::Key {
     )
 }
 
-/// Adds an entry, or changes whether it was passed over.
+/// Adds an entry, or changes whether it was skipped.
 pub(crate) fn put(store: &mut dyn StoreMut, user: UserId, id: WaitId, passed_over: bool) {
     super::put(store, &key(user, id), &passed_over);
 }
 
-/// Whether an entry was passed over.
+/// Whether an entry was skipped.
 pub(crate) fn is_passed_over(store: &dyn Store, user: UserId, id: WaitId) -> bool {
     super::get(store, &key(user, id)).unwrap_or(false)
 }
@@ -32,7 +32,7 @@ pub(crate) fn delete(store: &mut dyn StoreMut, user: UserId, id: WaitId) {
     store.delete(&key(user, id));
 }
 
-/// All of a user, each with whether it was passed over.
+/// Returns all of a user's entries, each with whether it was skipped.
 pub(crate) fn all(store: &dyn Store, user: UserId) -> Vec<(WaitId, bool)> {
     let prefix = super::key(KIND, &[&user.number().to_be_bytes()]);
     let pairs = store.scan(

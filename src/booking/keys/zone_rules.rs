@@ -56,7 +56,7 @@ pub(crate) fn of_space(store: &dyn Store, space: SpaceId) -> BTreeMap<ZoneId, Zo
     pairs.iter().map(|(key, value)| row(key, value)).collect()
 }
 
-/// Sets a zone's rules; those without a single rule are removed. Answers whether that changed anything.
+/// Sets a zone's rules, or removes the record if no rule is set. Returns whether anything changed.
 pub(crate) fn set(
     store: &mut dyn StoreMut,
     space: SpaceId,

@@ -4,8 +4,8 @@
 //! emails and webhooks are sent from it by a cursor, so that none is lost and none made up. Nothing is ever removed, and records
 //! name people by id only, so that erasing an account leaves the ledger whole.
 //!
-//! Each record carries the hash of itself and of the hash before it. Who knows one hash can tell whether anything up to
-//! there was altered or left out: see [`Event::chained`].
+//! Each record carries a hash of its content and of the previous hash. One known hash is enough to detect any change or
+//! omission up to that record: see [`Event::chained`].
 
 mod walk;
 
@@ -36,7 +36,7 @@ pub struct Event {
     /// When, in replicated time.
     pub at: Instant,
     pub actor: Actor,
-    /// Where; `None` for what is not about one space, such as an account.
+    /// The event's space; `None` for an event that concerns no single space, such as an account event.
     pub space: Option<SpaceId>,
     pub kind: EventKind,
 }
@@ -95,7 +95,7 @@ impl Event {
     }
 }
 
-/// Where the ledger ends, and what else every entry may need to know.
+/// The end of the ledger, and other data that any entry may need.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Head {
     pub totals: Totals,
@@ -128,7 +128,7 @@ pub enum EndOfWait {
 }
 
 impl EndOfWait {
-    /// What it is called, in snake case: stable, for the wire.
+    /// Returns the stable snake-case name used on the wire.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -138,7 +138,7 @@ impl EndOfWait {
     }
 }
 
-/// What was done. Says nothing about people but their ids.
+/// The action that an event records. It identifies people only by their ids.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum EventKind {
     /// A desk was taken.
@@ -165,7 +165,7 @@ pub enum EventKind {
         desk: DeskId,
         interval: Interval,
     },
-    /// Many bookings came at once; look at the whole availability again.
+    /// Many bookings were imported at once; clients should reload the whole availability.
     Imported {
         bookings: u32,
     },
@@ -182,14 +182,14 @@ pub enum EventKind {
     /// Desks cannot be booked for a while.
     Blocked {
         block: BlockId,
-        /// Which desks.
+        /// The blocked desks.
         desks: Vec<DeskId>,
         interval: Interval,
     },
     /// A block is gone.
     Unblocked {
         block: BlockId,
-        /// Whose desks those were.
+        /// The desks that were blocked.
         desks: Vec<DeskId>,
         interval: Interval,
     },
@@ -203,7 +203,7 @@ pub enum EventKind {
     },
     /// Something about accounts, settings or invitations. Belongs to no space.
     Identity(Identity),
-    /// Somebody came.
+    /// A user checked in.
     CheckedIn {
         booking: BookingId,
         desk: DeskId,
@@ -215,7 +215,7 @@ pub enum EventKind {
         desk: DeskId,
         interval: Interval,
     },
-    /// Somebody waits for a desk.
+    /// A user joined a waitlist.
     WaitJoined {
         wait: WaitId,
         user: UserId,
@@ -247,7 +247,7 @@ pub enum EventKind {
         /// Until then it has to be confirmed.
         until: Instant,
     },
-    /// Somebody took what was held.
+    /// A user confirmed a hold.
     HoldConfirmed {
         wait: WaitId,
         booking: BookingId,
@@ -327,7 +327,7 @@ impl EventKind {
         Self::NAMES.iter().chain(held).copied()
     }
 
-    /// Whether it concerns one person alone, and changes nothing for anybody else who looks at the space.
+    /// Whether the event concerns only one person and changes nothing for other viewers of the space.
     #[must_use]
     pub fn is_personal(&self) -> bool {
         matches!(
@@ -338,7 +338,7 @@ impl EventKind {
         )
     }
 
-    /// The account that it is about, if it names one. Whose a booking is, the booking says: see [`Self::booking`].
+    /// Returns the account that the event names, if any. A booking's user is in the booking itself: see [`Self::booking`].
     #[must_use]
     pub fn account(&self) -> Option<UserId> {
         match self {

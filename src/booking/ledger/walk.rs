@@ -1,14 +1,14 @@
 //! Audit log verification: walks the ledger and recomputes each hash from the record and the previous hash.
 //!
-//! A record that was altered, left out, added or put elsewhere breaks the chain there; a tail that was cut off ends it where
-//! the head doesn't. What a walk cannot see is a ledger that was made again as a whole, with all hashes: for that, somebody has
-//! to have kept a hash elsewhere, and compares.
+//! A record that was altered, omitted, added or moved breaks the chain at that point. A truncated ledger ends at a different
+//! place than the head says. A walk cannot detect a ledger that was rewritten completely with all its hashes; that takes a
+//! comparison with a hash kept elsewhere.
 
 use super::{ChainHash, Head, Record};
 use crate::{codec, keys};
 use serde::{Deserialize, Serialize};
 
-/// The kinds of the keys of what is walked.
+/// The key kinds of the records that a walk reads.
 const LEDGER_KIND: u8 = 0x30;
 const HEAD_KIND: u8 = 0x50;
 
@@ -23,7 +23,7 @@ pub struct Walked {
     pub chain: ChainHash,
 }
 
-/// Where the chain is broken.
+/// A break in the chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Break {
     /// The record there doesn't follow from the one before it.
@@ -110,7 +110,7 @@ pub struct StateWalk {
 }
 
 impl StateWalk {
-    /// Takes the next pair; those that have nothing to do with the ledger are passed over.
+    /// Processes the next key-value entry, skipping entries outside the ledger.
     pub fn pair(&mut self, key: &[u8], value: &[u8]) {
         let kind = key.first().copied();
         if self.broken.is_some() || !matches!(kind, Some(LEDGER_KIND | HEAD_KIND)) {
@@ -130,7 +130,7 @@ impl StateWalk {
         self.broken = step.err();
     }
 
-    /// How far the walk has come, and what stopped it: the end, if all is well.
+    /// Returns the walk's final position, or the break that stopped it.
     pub fn finish(self) -> Result<Walked, Break> {
         match self.broken {
             Some(broken) => Err(broken),

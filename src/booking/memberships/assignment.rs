@@ -57,7 +57,7 @@ impl Desk {
         Some(self.assignment.0.as_ref()?.owner)
     }
 
-    /// Whether the desk is kept for somebody other than `user` during any part of an interval.
+    /// Whether the desk is reserved for anyone other than `user` during any part of an interval.
     #[must_use]
     pub fn is_reserved(&self, user: Option<UserId>, interval: Interval) -> bool {
         self.assignment.0.as_ref().is_some_and(|assignment| {

@@ -33,6 +33,6 @@ pub enum MembershipCommand {
     },
     /// Lets others book an assigned desk during an interval. The owner, or staff of the space.
     ReleaseDesk { desk: DeskId, interval: Interval },
-    /// Withdraws the releases within an interval, unless somebody else has booked the desk then. As [`Self::ReleaseDesk`].
+    /// Withdraws the releases within an interval, unless another user has booked the desk then. As [`Self::ReleaseDesk`].
     TakeBackDesk { desk: DeskId, interval: Interval },
 }

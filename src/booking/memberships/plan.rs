@@ -49,7 +49,7 @@ impl MembershipPlan {
             && (self.kinds.is_empty() || self.kinds.contains(&desk.kind()))
     }
 
-    /// What is left of a month's allowance after `booked_ms`; `None` if there is no limit.
+    /// Returns the monthly allowance that remains after `booked_ms`, or `None` if there is no limit.
     #[must_use]
     pub fn left_ms(&self, booked_ms: u64) -> Option<u64> {
         let allowance_ms = u64::from(self.hours_per_month?) * HOUR_MS;

@@ -35,7 +35,7 @@ pub fn users(store: &dyn Store, after: Option<UserId>, limit: usize) -> Page<Use
     )
 }
 
-/// What a user's password is checked against; `None` for erased accounts, and for those without a password.
+/// Returns a user's password credential, or `None` if the account is erased or has no password.
 #[must_use]
 pub fn credential(store: &dyn Store, user: UserId) -> Option<Credential> {
     keys::credential::get(store, user)

@@ -7,21 +7,21 @@ use crate::keys;
 use crate::ledger::{Break, EventKind, Record, Walked};
 use crate::store::Store;
 
-/// The most records that one look at the chain recomputes.
+/// The maximum number of records that one call verifies.
 pub const MAX_WALKED: usize = 5_000;
 /// How many records are read at once.
 const CHUNK: usize = 200;
 
-/// Which records. What is `None` lets all through.
+/// A filter for audit records. A `None` field matches everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AuditFilter {
     pub space: Option<SpaceId>,
-    /// Of what this one did.
+    /// Only the actions of this actor.
     pub actor: Option<Actor>,
     pub booking: Option<BookingId>,
-    /// About this account: itself, what it waits for, its bookings.
+    /// Only records about this account, its waitlist entries or its bookings.
     pub account: Option<UserId>,
-    /// Of this kind, as [`EventKind::name`](crate::ledger::EventKind::name) has it.
+    /// Only records of this kind, as named by [`EventKind::name`](crate::ledger::EventKind::name).
     pub kind: Option<String>,
     /// From this log index on.
     pub from: Option<u64>,
@@ -99,8 +99,8 @@ pub fn audit(
     }
 }
 
-/// Recomputes the chain from where a walk has come to, over at most `limit` records: answers how far it has come then, and
-/// whether that is the end, which is held against the head.
+/// Continues a walk, recomputing the chain over at most `limit` records. Returns the new position and whether it is the end,
+/// which is checked against the head.
 pub fn walk(store: &dyn Store, from: Walked, limit: usize) -> Result<(Walked, bool), Break> {
     let limit = limit.clamp(1, MAX_WALKED);
     let mut walked = from;

@@ -16,11 +16,11 @@ use crate::{
 };
 use std::collections::BTreeSet;
 
-/// A booking with what is needed to show it.
+/// A booking with the data needed to show it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BookingDetails {
     pub booking: Booking,
-    /// What stands on the desk today.
+    /// The desk's current label.
     pub desk_label: Label,
     /// The space's time zone today.
     pub time_zone: TimeZoneName,
@@ -31,7 +31,7 @@ pub struct BookingDetails {
     pub guest: Option<StoredGuest>,
 }
 
-/// Where a user is expected within a span of time, in order of start. Stays of different kinds may overlap.
+/// Returns a user's stays within a span of time, in order of start. Stays of different kinds may overlap.
 #[must_use]
 pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
     let mut row: Vec<Stay> = Vec::new();

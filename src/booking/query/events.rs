@@ -7,19 +7,19 @@ use crate::{
     store::Store,
 };
 
-/// What was done in a space after a log index, as far as one look at the ledger went.
+/// The events of a space after a log index, as far as one scan of the ledger reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Changes {
     /// The space's events in order, never only a part of one index's.
     pub events: Vec<Event>,
     /// The log index up to which the ledger was looked at: the next look begins after it.
     pub upto: u64,
-    /// Whether the ledger goes on behind that.
+    /// Whether the ledger has more records after `upto`.
     pub more: bool,
 }
 
-/// The events of a space after a log index, but for those that are one person's business. Looks at `limit` records of the
-/// ledger, whoever they are about, and at the rest of the last one's index, whose number one entry bounds.
+/// Returns the events of a space after a log index, except for personal events. Examines `limit` ledger records of any space,
+/// plus the remaining records at the last one's index, whose number is bounded for one entry.
 #[must_use]
 pub fn changes_of(store: &dyn Store, space: SpaceId, after_index: u64, limit: usize) -> Changes {
     let limit = limit.max(1);
@@ -70,7 +70,7 @@ pub fn head(store: &dyn Store) -> Head {
     keys::head::get(store)
 }
 
-/// The most records of an entry that lets somebody join a waitlist.
+/// The maximum number of records in a log entry in which a user joins a waitlist.
 const MAX_BESIDE_JOINING: usize = 2_048;
 
 /// The event that caused an email.
@@ -85,10 +85,10 @@ pub fn event_of_message(store: &dyn Store, message: MessageId) -> Option<Event> 
     event_at(store, message.origin())
 }
 
-/// The event by which somebody joined a waitlist, also once they wait no more.
+/// Returns the event that created a waitlist entry, even if the entry has ended.
 #[must_use]
 pub fn event_of_wait(store: &dyn Store, wait: WaitId) -> Option<Event> {
-    // An entry lets one person join, so what else it did is little.
+    // A log entry adds one user to a waitlist, so it has few other records.
     let (index, _) = MessageId::from_number(wait.number()).origin();
     let records = keys::ledger::from(store, (index, 0), MAX_BESIDE_JOINING);
     let mut events = records.into_iter().map(|record| record.event);

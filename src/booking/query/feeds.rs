@@ -21,14 +21,14 @@ pub fn feed(store: &dyn Store, user: UserId) -> Option<Feed> {
     keys::feed::get(store, user)
 }
 
-/// Whose feed a token opens.
+/// Returns the user whose feed the token opens.
 #[must_use]
 pub fn feed_by_token(store: &dyn Store, hash: TokenHash) -> Option<UserId> {
     keys::feed_by_token::get(store, hash)
 }
 
-/// A user's bookings that touch a window: those that hold a desk, and, of the newest that were cancelled, those that would
-/// have. In order of start, at most `limit` of each.
+/// Returns a user's bookings that overlap a window: those that hold a desk, and any of the newest cancelled bookings that would
+/// have. Both lists are in order of start, with at most `limit` items each.
 #[must_use]
 pub fn bookings_within(
     store: &dyn Store,

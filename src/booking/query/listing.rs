@@ -1,7 +1,7 @@
 //! The admin's booking list and user list, with filters and paging.
 //!
-//! A filter may let few through, and a page must not take for ever to find them: each looks at a bounded number of records
-//! and says from where to go on, even where it has found nothing.
+//! A filter may match few records, and a page must still take bounded time. So each page examines a bounded number of records
+//! and returns a cursor, even if it found nothing.
 
 use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, booking, user};
 use crate::{
@@ -19,7 +19,7 @@ const CHUNK: usize = 100;
 /// After how many sheets of desks a page of bookings in order of start ends with the day it is at.
 const MAX_SHEETS_EXAMINED: usize = 10_000;
 
-/// Which bookings. What is `None` lets all through.
+/// A filter for bookings. A `None` field matches everything.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct BookingFilter {
     pub space: Option<SpaceId>,
@@ -98,8 +98,8 @@ pub fn bookings_newest(
 /// A place in the bookings of a space in order of start: that of a booking, or before all that start then.
 pub type StartCursor = (Instant, BookingId);
 
-/// Bookings of a space in order of start, those that hold a desk: the cancelled ones are not among them. `after` is the last
-/// one looked at for the page before. What the filter says of the space is left aside.
+/// Lists the bookings of a space that hold a desk, in order of start; cancelled bookings are excluded. `after` is the last
+/// booking examined for the previous page. The filter's space is ignored.
 #[must_use]
 pub fn bookings_by_start(
     store: &dyn Store,
@@ -178,13 +178,13 @@ fn sheets(
     }
 }
 
-/// Which accounts. What is `None` lets all through.
+/// A filter for accounts. A `None` field matches everything.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct UserFilter {
     /// With this kind of role.
     pub role: Option<RoleKind>,
     pub status: Option<UserStatus>,
-    /// Whose email address starts with this, in lower case.
+    /// A lower-case prefix that the email address must have.
     pub email: Option<String>,
 }
 

@@ -95,7 +95,7 @@ use crate::{
 /// The most items on one page of a list.
 pub const MAX_PAGE_ITEMS: usize = 100;
 
-/// The most bookings that one page looks at to find those of a status.
+/// The maximum number of bookings that one page examines when filtering by status.
 pub const MAX_EXAMINED: usize = 2_000;
 
 /// A page of a list, and where the next begins.
@@ -136,7 +136,7 @@ pub fn answer(
     Some(answer.replay(fingerprint, stamp))
 }
 
-/// What is counted of each desk of a space in a local month, in order of desk; desks of which nothing is are left out.
+/// Returns the counts of each desk of a space for a local month, ordered by desk. Desks without counts are omitted.
 #[must_use]
 pub fn desk_months(store: &dyn Store, space: SpaceId, month: Month) -> Vec<(DeskId, Counts)> {
     keys::desk_month::of_month(store, space, month)

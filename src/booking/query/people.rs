@@ -1,4 +1,4 @@
-//! Who sits where: the bookings of the users who have agreed to be shown on the plan.
+//! Presence queries: the bookings of the users who have agreed to be shown on the plan.
 
 use super::{MAX_EXAMINED, Page, Taken};
 use crate::{
@@ -17,8 +17,8 @@ pub struct Presence {
     pub interval: Interval,
 }
 
-/// Those who have agreed to be shown, at the wanted desks of a space within a time, in order of desk and start. A page examines
-/// about [`MAX_EXAMINED`] bookings; `from` is the first desk of the page.
+/// Lists the people who have agreed to be shown, at the wanted desks of a space within a time, in order of desk and start. A
+/// page examines about [`MAX_EXAMINED`] bookings; `from` is the first desk of the page.
 #[must_use]
 pub fn people(
     store: &dyn Store,

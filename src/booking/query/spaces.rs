@@ -50,7 +50,7 @@ pub fn space_by_id_or_slug(store: &dyn Store, name: &str) -> Option<Space> {
     space(store, space_id(store, name)?)
 }
 
-/// The id that `name` is, whether a space has it or not, or that of the space whose slug it is.
+/// Parses `name` as a space id, whether or not that space exists, or else looks it up as a slug.
 #[must_use]
 pub fn space_id(store: &dyn Store, name: &str) -> Option<SpaceId> {
     let by_slug = || keys::space_by_slug::get(store, &name.parse::<Slug>().ok()?);
@@ -118,7 +118,7 @@ pub fn desk(store: &dyn Store, id: DeskId) -> Option<Desk> {
     keys::desk::get(store, id)
 }
 
-/// What the QR code of a desk says; `None` before anybody has ever signed in.
+/// Returns the code in a desk's QR code, or `None` before the cluster's first sign-in.
 #[must_use]
 pub fn desk_code(store: &dyn Store, desk: DeskId) -> Option<DeskCode> {
     Some(DeskCode::of(&keys::check_in_secret::get(store)?, desk))
@@ -144,15 +144,15 @@ pub fn desks_of_hall(store: &dyn Store, hall: &Hall) -> Vec<Desk> {
     desks.into_iter().filter_map(|id| desk(store, id)).collect()
 }
 
-/// Which desks of a space are taken within a span of time, and when: in order of desk, then of
-/// start, each booking once and whole. Costs one scan for each UTC day that the span touches.
+/// Returns the taken intervals of a space's desks within a span, ordered by desk and then by start. Each booking appears once,
+/// with its whole interval. Costs one scan for each UTC day that the span touches.
 #[must_use]
 pub fn occupied(store: &dyn Store, space: SpaceId, span: Interval) -> BTreeMap<DeskId, Vec<Taken>> {
     occupied_among(store, space, &keys::desk_sheet::ALL_DESKS, span)
 }
 
-/// As [`occupied`], of the desks in a range of ids. Desks that were made together, as those of a hall mostly are, have ids that
-/// lie together.
+/// Like [`occupied`], for the desks in a range of ids. Desks that were created together, as most of a hall's are, have adjacent
+/// ids.
 #[must_use]
 pub fn occupied_among(
     store: &dyn Store,
@@ -170,15 +170,15 @@ pub fn occupied_among(
         }
     }
     occupied.retain(|_, row| {
-        // What lasts over midnight stands on the sheets of both days.
+        // An interval that spans midnight is on the sheets of both days.
         row.dedup();
         !row.is_empty()
     });
     occupied
 }
 
-/// The log index at which something last changed from which one works out what is free in a space `around` some time, or a
-/// later one; `None` where nobody keeps track.
+/// Returns the log index of the last change that affects a space's availability `around` some time, or a later index. Returns
+/// `None` if the store does not track changes.
 #[must_use]
 pub fn free_desks_changed_at(
     store: &dyn Store,
@@ -214,7 +214,7 @@ pub fn desk_occupied(store: &dyn Store, desk: &Desk, span: Interval) -> Vec<Take
     row
 }
 
-/// Which desks of a space are blocked, and when, in order of start; blocks that have ended may be among them.
+/// Returns the blocked intervals of a space's desks, in order of start. Blocks that have ended may be included.
 #[must_use]
 pub fn blocked(store: &dyn Store, space: SpaceId) -> BTreeMap<DeskId, Vec<Blocked>> {
     keys::block_sheet::of_space(store, space)
@@ -265,7 +265,8 @@ pub fn blocks_by_end(
     )
 }
 
-/// What is around a desk, as the same state has it. A hall has hundreds of desks, so whoever asks often keeps these.
+/// A desk's space, zone rules and neighbouring desks, all read from the same state. A hall has hundreds of desks, so frequent
+/// callers should cache these.
 #[derive(Clone, Copy, Debug)]
 pub struct Surroundings<'a> {
     pub space: &'a Space,

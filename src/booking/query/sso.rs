@@ -24,7 +24,7 @@ pub enum SsoAccount {
     SameAddress {
         user: User,
         email: Email,
-        /// Whether somebody else may have registered the address, so that the account's credentials must go.
+        /// Whether another person may have registered the address, so that the account's credentials must be removed.
         is_unproven: bool,
     },
     New {
@@ -34,8 +34,8 @@ pub enum SsoAccount {
 }
 
 impl SsoAccount {
-    /// The account whose second factor must be proven. That of an unproven member may be a stranger's, and is removed instead; staff
-    /// were given their role by somebody who knew them.
+    /// Returns the account whose second factor must be proven. An unproven member's second factor may belong to a stranger, so
+    /// it is removed instead. Staff are exempt, because a person who knew them gave them their role.
     #[must_use]
     pub fn guarded_by_second_factor(&self) -> Option<&User> {
         match self {
@@ -96,7 +96,7 @@ pub fn sso_account(
     let active = |user: User| user.is_active().then_some(user).ok_or(Denial::Suspended);
     let linked = keys::user_by_identity::get(store, &settings.issuer, &assertion.subject);
     if let Some(user) = linked.and_then(|id| keys::user::get(store, id)) {
-        // A list of domains also shuts out those who have left them.
+        // A list of domains also excludes users whose address is no longer in one of them.
         if !settings.domains.is_empty() {
             email?;
         }

@@ -1,6 +1,6 @@
 //! How long a sign-in through a provider counts: for its session, and for the user's API tokens and calendar feed.
 //!
-//! A provider does not say when it removes somebody, so access must end unless the person signs in there again.
+//! A provider does not report when it removes a user, so access must end unless the person signs in there again.
 
 use crate::{
     accounts::{account::Session, sso::ProviderSettings},
@@ -18,7 +18,7 @@ pub(crate) fn session_limit(store: &dyn Store, session: &Session) -> Option<Inst
         let provider = keys::provider::get(store, id);
         return Some(provider.map_or(session.expires_at, |it| ends_at(&it.settings)));
     }
-    // Sessions of older formats do not name their provider. Where no password works, only a provider can vouch for the user.
+    // Sessions of older formats do not name their provider. If no password works, only a provider can vouch for the user.
     let linked = last_sign_ins(store, session.user);
     let limit = linked.iter().map(|(settings, _)| ends_at(settings)).max()?;
     let can_use_password =

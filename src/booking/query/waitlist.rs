@@ -13,13 +13,13 @@ use crate::{
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
     pub wait: Wait,
-    /// Its place among those who may want the same desk at an overlapping time, from 1.
+    /// The position, from 1, among the entries that may want the same desk at an overlapping time.
     pub position: usize,
     /// The space's time zone today.
     pub time_zone: TimeZoneName,
 }
 
-/// What a user waits for, oldest first; few.
+/// Returns a user's waitlist entries, oldest first. A user has only a few.
 #[must_use]
 pub fn waits_of_user(store: &dyn Store, user: UserId) -> Vec<Waiting> {
     let ids = keys::wait_of_user::all(store, user).into_iter();
@@ -59,7 +59,7 @@ pub fn outdated_lists(store: &dyn Store) -> Vec<SpaceId> {
     keys::pending_work::stale(store, MAX_OUTDATED_LISTS)
 }
 
-/// Of a space's waitlist, the first entries that are to be placed again, few enough for one command; none may be left.
+/// Returns the first waitlist entries of a space that need a new placement, few enough for one command. The list may be empty.
 #[must_use]
 pub fn outdated_waits(store: &dyn Store, space: SpaceId) -> Option<(Space, Vec<Wait>)> {
     let space = keys::space::get(store, space)?;

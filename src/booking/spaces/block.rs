@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 
 /// The most desks of one block.
 pub const MAX_DESKS_PER_BLOCK: usize = 64;
-/// The most that desks times UTC days of one block can be: what bounds the sheets that are looked through for bookings in
-/// the way.
+/// The maximum of a block's desks multiplied by its UTC days. It bounds the number of sheets that are searched for conflicting
+/// bookings.
 pub const MAX_BLOCKED_DESK_DAYS: u64 = 2_048;
 /// The most blocks of one desk that haven't ended.
 pub const MAX_BLOCKS_PER_DESK: usize = 32;
@@ -24,7 +24,7 @@ pub const MAX_IN_THE_WAY: usize = 100;
 pub struct Block {
     pub id: BlockId,
     pub space: SpaceId,
-    /// Which desks, in order, each once.
+    /// The blocked desks, sorted and without duplicates.
     pub desks: Vec<DeskId>,
     pub interval: Interval,
     /// Shown to users who try to book such a desk.
@@ -35,15 +35,15 @@ pub struct Block {
 /// A block to be made.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BlockDraft {
-    /// Which desks, at most [`MAX_DESKS_PER_BLOCK`].
+    /// The desks to block, at most [`MAX_DESKS_PER_BLOCK`].
     pub desks: BTreeSet<DeskId>,
-    /// From when to when. What has passed of it when it is decided is left out.
+    /// The interval to block. The part that has passed when the command is decided is dropped.
     pub interval: Interval,
     /// Shown to users who try to book such a desk.
     pub reason: Option<Reason>,
 }
 
-/// A booking that stands where a desk is to be blocked.
+/// A booking that conflicts with a block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct InTheWay {
     /// From when to when it has the desk.

@@ -80,7 +80,7 @@ impl LocalDate {
         365 * year + leap_days + day_of_year - 719_468
     }
 
-    /// The date so many days later, if it is before the year 10000.
+    /// Returns the date `days` days later, if it is before the year 10000.
     #[must_use]
     pub fn plus_days(self, days: u32) -> Option<LocalDate> {
         // As above, the other way round: from the day with this number, counted from 1 March of the year 0.
@@ -185,7 +185,7 @@ impl fmt::Debug for LocalDate {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Closure {
     pub date: LocalDate,
-    /// What visitors are told.
+    /// The reason shown to visitors.
     pub reason: Option<Reason>,
 }
 
@@ -320,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn a_start_that_no_clock_shows_does_not_decode() {
+    fn invalid_local_start_does_not_decode() {
         let date: LocalDate = "2024-10-07".parse().unwrap();
         let good = LocalStart { date, minute: 1439 };
         assert_eq!(decode(&encode(&good)), Ok(good));
@@ -353,14 +353,14 @@ mod tests {
     }
 
     #[test]
-    fn a_date_has_its_parts_and_shows_itself() {
+    fn date_exposes_its_parts_and_formats() {
         let date = LocalDate::new(2024, 10, 7).unwrap();
         assert_eq!((date.year(), date.month(), date.day()), (2024, 10, 7));
         assert_eq!(format!("{date} {date:?}"), "2024-10-07 2024-10-07");
     }
 
     #[test]
-    fn days_are_counted_forth_as_they_are_numbered() {
+    fn adding_days_matches_day_numbers() {
         let first = LocalDate::new(1970, 1, 1).unwrap();
         let last = LocalDate::new(9999, 12, 31).unwrap();
         let mut date = first;
@@ -374,7 +374,7 @@ mod tests {
     }
 
     #[test]
-    fn a_week_knows_when_each_of_its_days_opens() {
+    fn week_returns_the_openings_of_each_day() {
         let mut days: [Vec<Opening>; 7] = Default::default();
         days[6] = vec![Opening::new(600, 1440).unwrap()];
         let hours = OpeningHours::new(days).unwrap();
@@ -384,7 +384,7 @@ mod tests {
     }
 
     #[test]
-    fn openings_are_in_order_and_apart() {
+    fn openings_are_sorted_and_disjoint() {
         let opening = |from, to| Opening::new(from, to).unwrap();
         assert!(OpeningHours::daily(&[opening(0, 600), opening(600, 1440)]).is_ok());
         assert_eq!(

@@ -12,7 +12,7 @@ pub const MAX_CAPACITY: u16 = 1_000;
 /// The smallest width or height of a desk, in plan units.
 pub const MIN_DESK_SIDE: u16 = 10;
 
-/// What is booked.
+/// The kind of bookable resource.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]

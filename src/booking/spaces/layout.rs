@@ -62,7 +62,7 @@ pub struct Space {
     pub archived: Added<7, Archived>,
 }
 
-/// What an admin sets about a space.
+/// The attributes of a space that an admin sets.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SpaceDetails {
     /// Unique among spaces.
@@ -83,7 +83,7 @@ pub struct SpaceDetails {
     pub visibility: Added<7, Visibility>,
 }
 
-/// Who may know of a space.
+/// The visibility of a space.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Visibility {
     Public,
@@ -157,7 +157,7 @@ pub struct Hall {
     pub name: Name,
     pub plan: Plan,
     pub zones: Vec<Zone>,
-    /// Counts changes of this record and of its desks, from 1; those of `image` apart.
+    /// Counts changes of this record and of its desks, from 1. Changes of `image` do not count.
     pub version: u32,
     pub archived: Added<7, Archived>,
     /// The picture under the plan. The largest hall has room for no more than its id.
@@ -211,11 +211,11 @@ pub struct PlanLabel {
 pub struct Zone {
     pub id: ZoneId,
     pub name: Name,
-    /// What it is for (`quiet`, `window`, `team`).
+    /// The zone's purpose (`quiet`, `window`, `team`).
     pub kind: Slug,
 }
 
-/// What an admin sets about a hall.
+/// The attributes of a hall that an admin sets.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HallDraft {
     pub name: Name,
@@ -224,14 +224,14 @@ pub struct HallDraft {
     pub zones: Vec<ZoneDraft>,
 }
 
-/// What an admin sets about a zone.
+/// The attributes of a zone that an admin sets.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ZoneDraft {
     /// The zone to change; `None` makes one.
     pub id: Option<ZoneId>,
     /// Unique in the hall.
     pub name: Name,
-    /// What it is for (`quiet`, `window`, `team`).
+    /// The zone's purpose (`quiet`, `window`, `team`).
     pub kind: Slug,
     pub rules: ZoneRules,
 }
@@ -286,13 +286,13 @@ pub struct Desk {
     pub hall: HallId,
     /// In which zone, if any.
     pub zone: Option<ZoneId>,
-    /// What stands on it; unique in its hall.
+    /// The desk's label, unique in its hall.
     pub label: Label,
-    /// Where its middle is on the hall's plan.
+    /// The position of the desk's centre on the hall's plan.
     pub at: Point,
     /// Degrees clockwise, 0 to 359.
     pub rotation_degrees: u16,
-    /// What it has (`monitor`, `standing`, `window`), in order, each once.
+    /// The desk's amenities (`monitor`, `standing`, `window`), sorted and without duplicates.
     pub features: Vec<Amenity>,
     /// See [`Desk::kind()`].
     pub kind: Added<7, DeskKind>,
@@ -309,7 +309,7 @@ pub struct Desk {
     pub assignment: Added<7, Assignment>,
 }
 
-/// What an admin sets about a desk.
+/// The attributes of a desk that an admin sets.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeskDraft {
     /// The desk to change; `None` makes one.
@@ -318,11 +318,11 @@ pub struct DeskDraft {
     pub zone: Option<ZoneId>,
     /// Unique in the hall.
     pub label: Label,
-    /// Where its middle is on the hall's plan.
+    /// The position of the desk's centre on the hall's plan.
     pub at: Point,
     /// Degrees clockwise, 0 to 359.
     pub rotation_degrees: u16,
-    /// What it has; at most [`MAX_FEATURES`].
+    /// The desk's amenities; at most [`MAX_FEATURES`].
     pub features: BTreeSet<Amenity>,
     pub spec: DeskSpec,
     /// Whether it can be booked.
@@ -338,7 +338,7 @@ impl DeskDraft {
     }
 }
 
-/// What an admin sets about a hall with all that is in it.
+/// A hall and all its contents, as an admin sets them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FloorDraft {
     pub hall: HallDraft,
@@ -355,11 +355,11 @@ pub struct FloorDesk {
     pub zone: Option<u8>,
     /// Unique in the hall.
     pub label: Label,
-    /// Where its middle is on the hall's plan.
+    /// The position of the desk's centre on the hall's plan.
     pub at: Point,
     /// Degrees clockwise, 0 to 359.
     pub rotation_degrees: u16,
-    /// What it has; at most [`MAX_FEATURES`].
+    /// The desk's amenities; at most [`MAX_FEATURES`].
     pub features: BTreeSet<Amenity>,
     pub spec: DeskSpec,
     /// Whether it can be booked.

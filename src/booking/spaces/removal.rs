@@ -50,7 +50,7 @@ pub struct Progress {
 /// The state of a removal after one log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RemovalState {
-    /// The target is archived so far. The same command with this progress continues.
+    /// The target is only archived at this point. Repeating the command with this progress continues the removal.
     Unfinished(Progress),
     Archived,
     Deleted,

@@ -17,7 +17,7 @@ pub const DEFAULT_DAYS_AHEAD: u16 = 30;
 pub const MAX_DAYS_AHEAD: u16 = 366;
 /// The most that `minimum_notice_minutes` and `cancel_notice_minutes` can be (31 days).
 pub const MAX_NOTICE_MINUTES: u32 = 31 * 1440;
-/// The most that `buffer_minutes` can be (one day): what bounds how many sheets a buffer reaches into.
+/// The maximum of `buffer_minutes` (one day). It bounds the number of sheets that a buffer reaches.
 pub const MAX_BUFFER_MINUTES: u16 = 1440;
 
 /// The most that the minutes of [`CheckIn`] can be (one day).
@@ -30,14 +30,14 @@ pub const MAX_CLOSURES: usize = 50;
 /// The most bytes that the reasons in one record take together, so that it fits one value of the store.
 pub const MAX_REASONS_BYTES: usize = 6_000;
 
-/// The limits of booking (rule 5 of the contract, and what goes with rules 6 and with cancelling).
+/// The limits of booking (rule 5 of the contract, and the settings for rule 6 and for cancelling).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rules {
     /// How long before its start a booking must be made.
     pub minimum_notice_minutes: u32,
     /// How many local days ahead of today one may book; 0 is today only.
     pub days_ahead: u16,
-    /// The most slots in one booking; `None` leaves it at what opening hours allow.
+    /// The maximum number of slots in one booking. With `None`, only the opening hours limit it.
     pub longest_slots: Option<u16>,
     /// The most bookings of one user that haven't ended.
     pub open_bookings_per_user: Option<u16>,
@@ -145,7 +145,7 @@ impl Rules {
 
 /// The rules that a zone has instead of its space's: each one that is set takes the place of the space's, whole.
 ///
-/// Where the rule's own value may be missing (no limit), `Some(None)` lifts the space's limit.
+/// For a rule whose value is optional (no limit), `Some(None)` lifts the space's limit.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ZoneRules {
     /// See [`Rules::minimum_notice_minutes`].
@@ -156,8 +156,8 @@ pub struct ZoneRules {
     pub longest_slots: Option<Option<u16>>,
     /// See [`Rules::shortest_slots`].
     pub shortest_slots: Option<Option<u16>>,
-    /// See [`Rules::open_bookings_per_user`]. A zone that sets it has an account of its own: what is booked there counts
-    /// there, and no longer towards the space's limit.
+    /// See [`Rules::open_bookings_per_user`]. A zone that sets it has a separate quota: its bookings count towards that quota
+    /// instead of the space's.
     pub open_bookings_per_user: Option<Option<u16>>,
     /// See [`Rules::hours_per_week`]. An account of its own, as above.
     pub hours_per_week: Option<Option<u16>>,

@@ -84,7 +84,8 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Closes all sessions, and revokes what was made before the address was verified: somebody else may have registered it.
+    /// Closes all sessions, and revokes the credentials that were created before the address was verified, because another
+    /// person may have registered it.
     pub(super) fn revoke_unproven_access(&mut self, user: UserId) {
         self.drop_sessions_of(user, None);
         let proven = keys::user::get(self.store, user).and_then(|user| user.email_verified_at);

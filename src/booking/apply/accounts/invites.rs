@@ -101,7 +101,7 @@ impl Entry<'_> {
         keys::invite::put(self.store, &invite);
     }
 
-    /// Ends what a former administrator made and could still use: open invitations, copied links and webhooks.
+    /// Revokes the access that a former administrator created and could still use: open invitations, copied links and webhooks.
     pub(in crate::apply) fn withdraw_access_made_by(&mut self, user: UserId) {
         self.withdraw_invitations_by(user);
         if format::ends_access_with_its_maker(self.stamp.format) {

@@ -87,7 +87,8 @@ impl Entry<'_> {
         }
     }
 
-    /// Whoever registered the address without proving it must keep no access to its owner's account.
+    /// Removes the account's credentials, so that a person who registered the address without verifying it keeps no access to
+    /// the real owner's account.
     fn remove_credentials(&mut self, user: UserId) {
         if keys::credential::get(self.store, user).is_some() {
             keys::credential::delete(self.store, user);

@@ -90,7 +90,7 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    /// The user's second factor as it is once this proof was used; `None` where there is none to ask for.
+    /// Returns the user's second factor after this proof is used, or `None` if no second factor is required.
     pub(in crate::apply) fn check_second_factor(
         &self,
         user: UserId,

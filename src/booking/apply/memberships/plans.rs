@@ -86,7 +86,7 @@ impl Entry<'_> {
         self.count_members(plan, |members| members + 1);
         let user = user.id;
         self.note(Identity::PlanSet { user, plan });
-        // The new plan may allow a desk for which the user was passed over.
+        // The new plan may allow a desk for which the user was skipped.
         let waits = keys::wait_of_user::all(self.store, user).into_iter();
         self.promotion.resolved.extend(waits.map(|(wait, _)| wait));
         true

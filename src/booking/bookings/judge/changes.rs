@@ -83,7 +83,7 @@ impl<'a> Case<'a> {
             Rule::LongestBooking => {
                 old.interval.covers(new) && keeps(|it| it.longest_slots.map(u32::from))
             }
-            // A booking that meets the minimum must go on meeting it, or there would be none.
+            // A booking that meets the minimum must still meet it after the change, or the minimum could be bypassed.
             Rule::ShortestBooking => {
                 old.interval.overlaps(new)
                     && self.rules.shortest_slots.is_some_and(|min| old.slots < min)

@@ -47,7 +47,7 @@ use crate::{
 };
 use std::{cell::OnceCell, sync::Arc};
 
-/// The shortest booking, in milliseconds: what bounds the length of a sheet. No slot is as short.
+/// The shortest booking, in milliseconds. It bounds the length of a sheet. No slot is this short.
 pub(crate) const MIN_BOOKING_MS: u64 = 10 * MINUTE_MS;
 /// The longest booking in a week without a clock change, in milliseconds.
 const WEEK_MS: u64 = 7 * DAY_MS;
@@ -78,17 +78,17 @@ macro_rules! rules {
 }
 
 rules! {
-    /// Of a move: the booking is not cancelled.
+    /// For a move: the booking is not cancelled.
     NotCancelled = "not_cancelled";
-    /// Of a move: the booking has not started where it is, or it is running and what has passed stays.
+    /// For a move: the booking has not started, or it is running and its past part stays.
     NotBegun = "not_begun";
-    /// Of a move: it is not too late to give up where the booking is, or the new place covers the old one.
+    /// For a move: the cancellation deadline has not passed, or the new placement covers the old one.
     CancelDeadline = "cancel_deadline";
     /// 2: the space takes bookings.
     SpaceOpen = "space_open";
     /// 2: the desk is in use.
     DeskActive = "desk_active";
-    /// The interval was placed by the schedule that is in force: no rule for people, but what the next ones rest on.
+    /// The interval was placed with the current schedule. This is not a rule for users, but the following rules depend on it.
     Schedule = "schedule";
     /// 3: the interval is made of whole slots.
     Grid = "grid";
@@ -116,7 +116,7 @@ rules! {
     HoursPerMonth = "hours_per_month";
     /// 6: the desk is not blocked.
     NotBlocked = "not_blocked";
-    /// 6: the desk is not assigned to somebody else, or is released.
+    /// 6: the desk is not assigned to another user, or is released.
     NotAssigned = "not_assigned";
     /// 6: nobody has the desk.
     DeskFree = "desk_free";
@@ -256,7 +256,7 @@ pub(crate) struct Case<'a> {
     context: Borrowed<'a, ZoneContext>,
     /// The limits that apply to the desk.
     rules: Rules,
-    /// Who asks, if that is known: staff may book the running slot.
+    /// The caller, if known. Staff may book the running slot.
     actor: Option<Actor>,
     /// The host, if the candidate is a new booking for a guest.
     host: Option<UserId>,
@@ -264,7 +264,7 @@ pub(crate) struct Case<'a> {
     plan: OnceCell<Option<Box<MembershipPlan>>>,
 }
 
-/// What was read for this case, or for several.
+/// A value that was read for this case alone, or is shared by several cases.
 enum Borrowed<'a, T> {
     Own(T),
     Shared(&'a T),
@@ -333,7 +333,7 @@ impl<'a> Case<'a> {
     /// The case of a candidate.
     ///
     /// # Errors
-    /// There is no such desk.
+    /// Fails if the desk does not exist.
     pub(crate) fn of(
         store: &'a dyn Store,
         now: Instant,
@@ -529,7 +529,7 @@ impl<'a> Case<'a> {
         whole.then_some(grid.slots)
     }
 
-    /// The proposer names the first of the three that is broken, and does not look at those behind it.
+    /// The proposer reports the first of the three grid rules that is broken, and does not check the later ones.
     fn grid(&self, rule: Rule) -> Verdict {
         let (broken, refusal) = match self.candidate.placement.grid {
             Ok(_) if self.slots().is_some() => return Verdict::Satisfied,
@@ -576,7 +576,7 @@ impl<'a> Case<'a> {
     }
 
     fn shortest(&self) -> Verdict {
-        // What is left of a booking at another desk may be short.
+        // The remainder of a booking that moves to another desk may be below the minimum.
         let Some(min) = self.rules.shortest_slots.filter(|_| self.used().is_none()) else {
             return Verdict::Satisfied;
         };

@@ -20,7 +20,7 @@ impl Case<'_> {
         keys::user_sheet::of_kind_from_day(self.store, user, kind, first, sheets)
     }
 
-    /// Of these stays, those that count towards a quota of the user here; the booking that moves doesn't.
+    /// Returns the stays that count towards the user's quota here. The booking that is being moved does not count.
     ///
     /// A zone that sets the quota (`sets`) has an account of its own; all other zones, and desks without one, share the
     /// space's. Each other zone among the stays is one key more to read.
@@ -125,7 +125,7 @@ impl Case<'_> {
         let (first, sheets) = (week.starts().day(), week.days().count());
         let mut stays = self.stays(first, sheets);
         if let Some(used) = self.used() {
-            // What stays at the old desk will be a booking of its own.
+            // The used part at the old desk becomes a separate booking.
             for stay in stays.iter_mut().filter(|stay| !self.is_other(stay.booking)) {
                 (stay.booking, stay.interval) = (BookingId::from_number(0), used);
             }

@@ -63,7 +63,7 @@ impl<'a> Case<'a> {
         if booking.desk == self.desk.id {
             starts == booking.interval.starts()
         } else {
-            // Where slots are longer, the running one may have begun hours ago, and those hours were spent at the old desk.
+            // With long slots, the running one may have begun hours ago, and those hours were spent at the old desk.
             let rewritten_ms = self.now.ms_since(starts.max(booking.interval.starts()));
             let slot_ms = booking.interval.length_ms() / u64::from(booking.slots.max(1));
             let keeps_history = booking.zone == self.desk.zone || rewritten_ms < slot_ms;

@@ -26,7 +26,7 @@ fn certificate(chain: Vec<Vec<u8>>) -> Certificate {
 }
 
 #[test]
-fn only_the_cluster_stores_them_and_only_from_format_7() {
+fn acme_records_need_the_system_actor_and_format_7() {
     let mut world = World::new();
     let command = put(AcmeRecord::Certificate(certificate(vec![vec![1]])));
     let member = Actor::Member(world.register("anna"));

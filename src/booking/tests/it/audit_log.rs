@@ -45,7 +45,7 @@ fn story() -> World {
     world
 }
 
-/// What both walks say: the one over the whole, and the one over the raw pairs.
+/// Verifies the ledger twice, through the store and through its raw entries, and returns the common result.
 fn verdict(store: &MemoryStore) -> Result<Walked, Break> {
     let whole = query::walk(store, Walked::START, MAX_WALKED).map(|(walked, complete)| {
         assert!(complete);
@@ -92,7 +92,7 @@ fn a_chain_is_walked_in_pieces_and_ends_at_its_head() {
 }
 
 #[test]
-fn who_makes_a_tail_anew_is_found_by_the_head_and_who_makes_all_anew_by_a_hash_that_was_kept() {
+fn rewritten_tail_fails_the_head_and_full_rewrite_fails_a_saved_hash() {
     let mut world = story();
     let kept = query::last_record_upto(&world.store, u64::MAX).unwrap();
     let mut chain = ChainHash::START;
@@ -115,7 +115,7 @@ fn who_makes_a_tail_anew_is_found_by_the_head_and_who_makes_all_anew_by_a_hash_t
 }
 
 #[test]
-fn a_record_under_the_key_of_another_place_is_misplaced() {
+fn record_under_the_wrong_key_is_misplaced() {
     let world = story();
     let (key, value) = records(&world.store).pop().unwrap();
     let longer = [&key[..], &[0]].concat();
@@ -220,9 +220,9 @@ proptest! {
     }
 }
 
-/// What is about somebody: the account, its bookings whoever did what to them, and what it waits for.
+/// The filter matches the account, its bookings regardless of the actor, and its waitlist entries.
 #[test]
-fn the_account_filter_finds_everything_about_somebody() {
+fn account_filter_finds_all_records_about_a_user() {
     let mut world = World::new();
     let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
     let space = world.make_space("nevsky", |_| {});

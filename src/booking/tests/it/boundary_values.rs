@@ -31,7 +31,7 @@ fn lasting(ms: u64) -> Interval {
 }
 
 #[test]
-fn a_block_and_a_bulk_cancel_have_so_many_desks_and_days() {
+fn block_and_bulk_cancel_limit_desks_and_days() {
     let block = |number, ms| {
         let draft = BlockDraft {
             desks: desks(number),
@@ -69,7 +69,7 @@ fn a_block_and_a_bulk_cancel_have_so_many_desks_and_days() {
 }
 
 #[test]
-fn a_plan_has_two_sides_and_its_desks_turn_less_than_once() {
+fn plan_sides_and_desk_rotation_are_bounded() {
     let sides = |width, height| {
         let mut draft = hall_draft("main");
         (draft.plan.width, draft.plan.height) = (width, height);
@@ -146,7 +146,7 @@ fn floor_desk(label: &str) -> FloorDesk {
 }
 
 #[test]
-fn a_floor_has_so_many_desks_and_names_a_zone_once() {
+fn floor_limits_desks_and_refuses_duplicate_zones() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let mut put = |hall, floor| {
@@ -192,7 +192,7 @@ fn a_floor_has_so_many_desks_and_names_a_zone_once() {
 }
 
 #[test]
-fn who_waits_names_few_features_and_one_time_in_one_space() {
+fn wait_is_limited_to_few_features_one_interval_and_one_space() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");

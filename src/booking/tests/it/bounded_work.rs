@@ -29,9 +29,9 @@ fn hour(day: u64, hour: u64) -> Interval {
     Interval::new(moment(day, hour * 60), moment(day, (hour + 1) * 60)).unwrap()
 }
 
-/// Thirty-three desks are due to be taken from whoever did not come, of which one entry takes thirty-two.
+/// Thirty-three no-show releases are due, and one entry fires thirty-two.
 #[test]
-fn nothing_is_decided_while_more_is_due_than_one_entry_does() {
+fn commands_are_refused_while_timers_catch_up() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |details| {
         details.rules.check_in = Some(CheckIn {
@@ -52,7 +52,7 @@ fn nothing_is_decided_while_more_is_due_than_one_entry_does() {
     };
     world.must(Actor::Operator, import);
 
-    // Ten seconds late is not too late: somebody has to find a new leader first.
+    // Ten seconds late is still in time, because electing a new leader takes a while.
     world.now = moment(2, 605).plus_ms(10_000);
     let create = Command::CreateBooking {
         for_user: None,
@@ -67,7 +67,7 @@ fn nothing_is_decided_while_more_is_due_than_one_entry_does() {
     assert_eq!(first.items[0].released_at, Some(world.now));
 }
 
-/// Somebody sits at a desk for an hour on each of these days.
+/// Books the desk for one hour on each of these days.
 fn fill(world: &mut World, space: SpaceId, desk: DeskId, name: &str, days: Range<u64>) {
     let user = world.register(name);
     let rows = days.map(|day| import_row(user, desk, hour(day, 10), 1));
@@ -79,7 +79,7 @@ fn fill(world: &mut World, space: SpaceId, desk: DeskId, name: &str, days: Range
     world.must(Actor::Operator, import);
 }
 
-/// Clears forty days of a hall in which nobody is, of which one entry can look at so many sheets a day.
+/// Bulk-cancels forty days of an empty hall, reading `sheets_a_day` sheets for each day, and checks where one entry stops.
 fn bulk_cancel_empty_hall(world: &mut World, space: SpaceId, hall: HallId, sheets_a_day: usize) {
     let bulk_cancel = BulkCancel {
         interval: Interval::new(moment(2, 0), moment(42, 0)).unwrap(),
@@ -98,7 +98,7 @@ fn bulk_cancel_empty_hall(world: &mut World, space: SpaceId, hall: HallId, sheet
 }
 
 #[test]
-fn a_bulk_cancel_looks_at_so_many_sheets_and_says_where_to_go_on() {
+fn bulk_cancel_limits_sheets_and_returns_a_resume_point() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let [main, attic] = ["main", "attic"].map(|name| world.make_hall(space, name));
@@ -110,7 +110,7 @@ fn a_bulk_cancel_looks_at_so_many_sheets_and_says_where_to_go_on() {
 }
 
 #[test]
-fn a_bulk_cancel_of_an_empty_hall_counts_what_it_reads_of_others() {
+fn bulk_cancel_of_an_empty_hall_counts_other_halls_sheets() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let [full, empty] = ["full", "empty"].map(|name| world.make_hall(space, name));
@@ -129,7 +129,7 @@ fn a_bulk_cancel_of_an_empty_hall_counts_what_it_reads_of_others() {
 const MAX_FAILED: u16 = max_failed_emails(mesto_booking::format::NEWEST);
 
 #[test]
-fn of_emails_that_were_given_up_the_newest_are_kept() {
+fn newest_abandoned_emails_are_kept() {
     let mut world = World::new();
     let mut report = |number: usize| {
         // The cursor is where the report before has put it; the emails are those of the entry before.
@@ -161,7 +161,7 @@ fn of_emails_that_were_given_up_the_newest_are_kept() {
 }
 
 #[test]
-fn an_email_is_tried_so_often_and_so_many_wait_to_be_tried_again() {
+fn email_attempts_and_retry_queue_are_bounded() {
     let mut world = World::new();
     let attempt = |index, n: usize| SendAttempt {
         email: EmailId::assigned(index, u16::try_from(n).unwrap()),
@@ -204,7 +204,7 @@ fn an_email_is_tried_so_often_and_so_many_wait_to_be_tried_again() {
 }
 
 #[test]
-fn invitations_make_room_for_others_a_month_after_their_end() {
+fn invitations_free_their_slot_a_month_after_they_end() {
     let mut world = World::new();
     let mut invite = |days: u64, number: usize| {
         world.now = moment(1 + days, 0);
@@ -226,7 +226,7 @@ fn invitations_make_room_for_others_a_month_after_their_end() {
 }
 
 #[test]
-fn one_waits_for_so_much_at_a_time() {
+fn waits_per_user_are_bounded() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");
@@ -263,9 +263,9 @@ fn one_waits_for_so_much_at_a_time() {
     assert_eq!(wait(MAX_WAITS_PER_USER), Err(Refusal::Full { max: 20 }));
 }
 
-/// Lists are read a hundred or two at a time; what a filter lets through may stand behind the first of them.
+/// Lists are read one or two hundred records at a time, and a filter's matches may come after the first batch.
 #[test]
-fn a_filter_finds_what_stands_behind_the_first_read() {
+fn filter_finds_matches_after_the_first_batch() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");
@@ -318,7 +318,7 @@ fn a_filter_finds_what_stands_behind_the_first_read() {
     assert_eq!(first.items.len(), 1);
 }
 
-/// A page by address goes on behind the last address, and not behind the last account.
+/// A page ordered by address resumes after the last address, not after the last account.
 #[test]
 fn accounts_by_address_come_in_pages() {
     let mut world = World::new();

@@ -15,7 +15,7 @@ const DESKS: usize = 45;
 const USERS: usize = 45;
 
 #[test]
-fn a_large_bulk_cancel_goes_on_where_it_stopped() {
+fn large_bulk_cancel_resumes_where_it_stopped() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let users: Vec<_> = (0..USERS)

@@ -40,7 +40,7 @@ fn decoding_takes_all_bytes_of_a_known_version_or_nothing() {
     );
     let other = [&[4], &bytes[1..]].concat();
     assert_eq!(decode_reply(&other), Err(DecodeError::UnknownVersion(4)));
-    // The second version has a draw behind the reply, and here is none.
+    // The second version has a `Draw` after the reply, and these bytes have none.
     let other = [&[2], &bytes[1..]].concat();
     assert_eq!(decode_reply(&other), Err(DecodeError::Malformed));
     let long = vec![1; MAX_COMMAND_BYTES + 1];
@@ -51,7 +51,7 @@ fn decoding_takes_all_bytes_of_a_known_version_or_nothing() {
 }
 
 #[test]
-fn a_length_that_lies_costs_no_memory() {
+fn false_length_prefix_allocates_no_memory() {
     // A vector of four thousand million elements, in nine bytes.
     let lie = [&[1u8, 253][..], &u64::MAX.to_le_bytes()].concat();
     assert_eq!(codec::decode::<Vec<u64>>(&lie), Err(DecodeError::Malformed));
@@ -59,7 +59,7 @@ fn a_length_that_lies_costs_no_memory() {
 }
 
 #[test]
-fn values_check_themselves_when_decoded() {
+fn decoding_validates_values() {
     let refused = |bytes: Vec<u8>| codec::decode::<Interval>(&bytes) == Err(DecodeError::Malformed);
     assert!(refused(codec::encode(&(5u64, 5u64))));
     assert!(!refused(codec::encode(&(5u64, 6u64))));
@@ -184,7 +184,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 600, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn bookings_and_placements_come_back_as_they_went(
+    fn bookings_and_placements_round_trip(
         booking in a_booking(), placement in a_placement(), desk: u64, key: [u8; 16], index: u64, drawn: bool,
     ) {
         let draw = drawn.then_some(Draw { seed: Seed::new(key), key: KeyId::from_number(desk) });
@@ -197,9 +197,9 @@ proptest! {
         prop_assert_eq!(Envelope::decode(&envelope.encode()), Ok(envelope));
     }
 
-    /// Whatever bytes arrive: an answer, the same on every replica, and never a panic.
+    /// Any bytes produce a reply that is the same on every replica, and never a panic.
     #[test]
-    fn any_bytes_get_an_answer(bytes in prop::collection::vec(any::<u8>(), 0..300), version: bool) {
+    fn arbitrary_bytes_get_a_reply(bytes in prop::collection::vec(any::<u8>(), 0..300), version: bool) {
         let mut world = a_world();
         let bytes = if version { [&[1], &bytes[..]].concat() } else { bytes };
         let mut replica = world.store.clone();
@@ -211,7 +211,7 @@ proptest! {
 
     /// The same with commands that were damaged on the way: these often decode.
     #[test]
-    fn damaged_commands_get_an_answer(
+    fn damaged_commands_get_a_reply(
         number in 0usize..20, damage in prop::collection::vec((any::<prop::sample::Index>(), any::<u8>()), 1..4),
     ) {
         let mut world = a_world();

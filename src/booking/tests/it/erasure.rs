@@ -23,10 +23,10 @@ use crate::world::{World, import_row, moment};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// The kind of the records that remember answers; they are forgotten in their own time.
+/// The key kind of stored replies, which expire on their own schedule.
 const ANSWERS: u8 = 0x40;
 
-/// How many records, other than remembered answers, hold these bytes in their key or value.
+/// Counts the records, other than stored replies, whose key or value contains these bytes.
 fn records_with(world: &World, needle: &[u8]) -> usize {
     let holds = |bytes: &[u8]| bytes.windows(needle.len()).any(|window| window == needle);
     let records = world.store.iter().filter(|(key, _)| key[0] != ANSWERS);
@@ -151,11 +151,11 @@ fn nothing_personal_is_left_of_an_erased_user() {
     assert_eq!(query::totals(&world.store).users, 0);
 }
 
-/// The kind of the records that say what is to happen by itself.
+/// The key kind of timers.
 const TIMERS: u8 = 0x60;
 
 #[test]
-fn nothing_is_to_happen_any_more_to_an_erased_user() {
+fn erased_user_has_no_pending_timers() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |details| {
         details.rules.check_in = Some(CheckIn {
@@ -212,7 +212,7 @@ fn nothing_is_to_happen_any_more_to_an_erased_user() {
         hold: true,
     };
     world.must(Actor::Member(user), join);
-    // For each booking one to remind of it and one that frees the desk, and one that ends the wait.
+    // Each booking has a reminder timer and a no-show timer, and one more timer ends the wait.
     assert_eq!(timers(&world), of_boris + 2 * 510 + 1);
     for more_is_left in [true, false] {
         let erased = world.must(Actor::Operator, Command::DeleteUser { user });
@@ -228,7 +228,7 @@ fn nothing_is_to_happen_any_more_to_an_erased_user() {
 }
 
 #[test]
-fn a_key_that_no_longer_signs_says_since_when() {
+fn retired_key_records_its_retirement_time() {
     let mut world = World::new();
     let mut replaces = None;
     for number in 0..3 {

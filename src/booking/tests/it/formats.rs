@@ -1,4 +1,4 @@
-//! What format 7 changes, and that a cluster of format 6 does not notice.
+//! Tests of the changes in format 7, and that they do not affect a cluster in format 6.
 
 use mesto_booking::{
     Actor, Command, DedupKey, Envelope, Fingerprint, Refusal,

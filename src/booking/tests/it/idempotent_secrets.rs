@@ -28,12 +28,12 @@ fn draw(number: u8) -> Draw {
 }
 
 #[test]
-fn the_draw_that_was_decided_is_told_until_its_answer_is_forgotten() {
+fn decided_seed_is_replayed_until_its_reply_expires() {
     let mut world = World::new();
     let anna = world.register("anna");
     let first = open_feed(&mut world, anna, 1);
     assert_eq!((first.draw, first.replayed), (Some(draw(1)), false));
-    // Found in the generation in which it was answered, and in the next.
+    // The reply is found in its own generation and in the next.
     for now in [moment(1, 700), moment(2, 0), moment(3, 0).minus_ms(1)] {
         world.now = now;
         let again = open_feed(&mut world, anna, 2);
@@ -49,7 +49,7 @@ fn the_draw_that_was_decided_is_told_until_its_answer_is_forgotten() {
 }
 
 #[test]
-fn a_refusal_has_no_secrets_and_keeps_no_draw() {
+fn refusal_stores_no_secrets_or_seed() {
     let mut world = World::new();
     let nobody = UserId::from_number(77);
     for _ in 0..2 {

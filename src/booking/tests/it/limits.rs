@@ -58,7 +58,7 @@ fn largest_value(world: &World) -> usize {
 }
 
 #[test]
-fn a_user_has_at_most_200_sessions_and_the_oldest_make_way() {
+fn user_has_at_most_200_sessions_and_the_oldest_are_evicted() {
     let mut world = World::new();
     let user = world.register("anna");
     (0..203).for_each(|number| open(&mut world, user, number));
@@ -320,7 +320,7 @@ fn deciding_a_booking_reads_no_more_days_than_can_be_booked() {
 }
 
 #[test]
-fn imports_come_in_bounded_pages_and_answers() {
+fn import_pages_and_replies_are_bounded() {
     let mut world = World::new();
     let (user, desk) = (world.register("anna"), one_desk(&mut world));
     let space = query::desk(&world.store, desk).unwrap().space;
@@ -542,7 +542,7 @@ fn the_fullest_day_of_a_desk_and_of_a_user_fits_the_store() {
 }
 
 #[test]
-fn spaces_halls_and_desks_are_not_without_number() {
+fn numbers_of_spaces_halls_and_desks_are_bounded() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let halls: Vec<_> = (0..MAX_HALLS_PER_SPACE)
@@ -605,7 +605,7 @@ fn spaces_halls_and_desks_are_not_without_number() {
 }
 
 #[test]
-fn of_two_who_make_one_hall_or_desk_the_second_is_told() {
+fn duplicate_hall_or_desk_is_refused() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let put = |space, hall, name| Command::PutHall {
@@ -655,7 +655,7 @@ fn all_spaces(world: &World) -> usize {
 }
 
 #[test]
-fn forgetting_keeps_up_with_remembering() {
+fn sweeping_keeps_up_with_new_replies() {
     let mut world = World::new();
     let user = world.register("anna");
     let rename = |n: u64| {
@@ -666,7 +666,7 @@ fn forgetting_keeps_up_with_remembering() {
             expected_version: None,
         }
     };
-    // 600 entries a day, for eighteen days: what was answered is remembered for two days at most.
+    // 600 entries a day, for eighteen days: replies are kept for at most two days.
     let mut most = 0;
     for n in 0..10_800 {
         world.now = world.now.plus_ms(144_000);

@@ -28,7 +28,7 @@ fn accounts_and_spaces_come_in_pages_oldest_first() {
     };
     assert_eq!(page(None, 2), (users[..2].to_vec(), Some(users[1])));
     assert_eq!(page(Some(users[1]), 2), (users[2..].to_vec(), None));
-    // A page of exactly what is left is the last one.
+    // A page that exactly fits the remaining items is the last page.
     assert_eq!(page(None, 3), (users.clone(), None));
     assert_eq!(
         page(None, 0),
@@ -45,9 +45,9 @@ fn accounts_and_spaces_come_in_pages_oldest_first() {
     assert_eq!(page.next, ids.last().copied());
 }
 
-/// Whoever asks what is known of them is shown the invitations that they made, were sent or used, and nobody else's.
+/// A user's data export has only the invitations that the user created, received or used.
 #[test]
-fn invitations_are_of_those_who_made_were_sent_or_used_them() {
+fn invitations_are_listed_for_creator_recipient_and_user() {
     let mut world = World::new();
     let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
     let promote = Command::SetRole {
@@ -101,7 +101,7 @@ fn a_space_is_found_by_its_id_and_by_its_slug() {
 }
 
 #[test]
-fn bookings_in_order_of_start_begin_with_what_is_not_over() {
+fn bookings_by_start_begin_with_the_first_not_ended() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");
@@ -131,7 +131,7 @@ fn bookings_in_order_of_start_begin_with_what_is_not_over() {
     assert_eq!(starts(None), [nine, ten]);
     assert_eq!(starts(Some(eight)), [eight, nine, ten]);
 
-    // One that goes on over midnight is there once, wherever one begins in it.
+    // A booking that spans midnight is listed once, wherever in it the listing starts.
     let night = Interval::new(moment(3, 23 * 60), moment(4, 60)).unwrap();
     let create = Command::CreateBooking {
         for_user: None,
@@ -272,7 +272,7 @@ fn the_ledger_is_one_chain_over_all_spaces() {
 }
 
 #[test]
-fn a_key_s_answer_is_read_without_deciding_anything() {
+fn stored_reply_is_read_without_a_decision() {
     let mut world = World::new();
     let user = world.register("anna");
     let dedup = DedupKey::Node([7; 16]);
@@ -304,7 +304,7 @@ fn a_key_s_answer_is_read_without_deciding_anything() {
 }
 
 #[test]
-fn who_follows_a_space_is_not_told_of_what_is_one_person_s_business() {
+fn space_changes_omit_personal_events() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");

@@ -69,7 +69,7 @@ fn hour(day: u64, hour: u64) -> Interval {
     Interval::new(moment(day, hour * 60), moment(day, (hour + 1) * 60)).unwrap()
 }
 
-/// How many keys it reads to book, and to move what was booked.
+/// Counts the keys read to create a booking and to move it.
 fn keys_read(mut world: World, user: UserId, desk: DeskId) -> (usize, usize) {
     let placement = world.place(desk, hour(1_002, 12));
     let create = Command::CreateBooking {
@@ -122,7 +122,7 @@ fn keys_read(mut world: World, user: UserId, desk: DeskId) -> (usize, usize) {
 }
 
 #[test]
-fn a_decision_reads_as_many_keys_whatever_has_been() {
+fn keys_read_by_a_decision_do_not_grow_with_history() {
     let (mut young, user, _, desk) = ruled();
     young.now = moment(1_001, 12 * 60);
     let few = keys_read(young, user, desk);
@@ -147,8 +147,8 @@ fn a_decision_reads_as_many_keys_whatever_has_been() {
     assert!(few.0 <= 32 && few.1 <= 32, "{few:?}");
 }
 
-/// A hall of a hundred desks, all of them blocked for the second day, and somebody who waits for any of them in each of its
-/// first twenty hours; and a desk elsewhere.
+/// Builds a hall of a hundred desks, all blocked for the second day, a user who waits for any of them in each of that day's
+/// first twenty hours, and a desk elsewhere.
 fn waiting_twenty_times() -> (World, UserId, SpaceId, DeskId) {
     let (mut world, user, space, desk) = ruled();
     let hall = world.make_hall(space, "attic");
@@ -237,8 +237,8 @@ fn book(world: &mut World, user: UserId, desk: DeskId, interval: Interval) -> Bo
 }
 
 #[test]
-fn whoever_waits_a_lot_gives_up_bookings_as_cheaply_as_anyone() {
-    // At another time than all that is waited for, and at the same time as one of them: nobody was passed over.
+fn cancel_cost_does_not_grow_with_the_users_waits() {
+    // Book outside all waited-for intervals, and then within one of them. No entry was skipped.
     for (day, at) in [(4, 12), (2, 12)] {
         let (mut world, user, _, desk) = waiting_twenty_times();
         let booking = book(&mut world, user, desk, hour(day, at));
@@ -249,7 +249,7 @@ fn whoever_waits_a_lot_gives_up_bookings_as_cheaply_as_anyone() {
 }
 
 #[test]
-fn whoever_was_passed_over_is_looked_at_again_when_they_give_up_what_was_in_the_way() {
+fn skipped_wait_is_rechecked_when_its_conflict_is_cancelled() {
     let (mut world, user, space, desk) = waiting_twenty_times();
     let booking = book(&mut world, user, desk, hour(2, 12));
     let blocks = query::blocks(&world.store, space, None, 1).items;
@@ -267,8 +267,8 @@ fn whoever_was_passed_over_is_looked_at_again_when_they_give_up_what_was_in_the_
     assert!(query::waits_of_user(&world.store, user).is_empty());
 }
 
-/// A hall whose twenty zones have quotas of their own, with a desk each, all of them somebody else's in one hour; somebody who
-/// waits for any of them then, has booked another desk every day of the half year to come, and was passed over.
+/// Builds a hall with twenty zones, each with its own quota and one desk that another user has booked for the same hour. One
+/// user waits for any of those desks, has booked another desk on every day of the next half year, and was skipped.
 fn waiting_in_many_zones() -> (World, UserId, BookingId) {
     let (mut world, user, space, desk) = ruled();
     let mut draft = hall_draft("attic");
@@ -337,7 +337,7 @@ fn waiting_in_many_zones() -> (World, UserId, BookingId) {
     };
     world.must(Actor::Member(user), join);
     let elsewhere = book(&mut world, user, desk, hour(2, 12));
-    // A desk is free for a moment, which she cannot have, and somebody else takes it.
+    // A desk is briefly free. The waiting user is not eligible, and another user takes it.
     let first = query::bookings_of_user(&world.store, others[0], None, None, 1, world.now);
     let cancel = Command::CancelBooking {
         booking: first.items[0].id,
@@ -349,7 +349,7 @@ fn waiting_in_many_zones() -> (World, UserId, BookingId) {
 }
 
 #[test]
-fn a_search_reads_what_its_user_has_booked_once_and_not_for_each_zone() {
+fn search_reads_the_users_bookings_once_for_all_zones() {
     let (world, user, booking) = waiting_in_many_zones();
     let (keys, world) = keys_read_to_cancel(world, user, booking);
     // Half of them are the days on which she has booked.
@@ -382,7 +382,7 @@ fn largest_value(world: &World) -> usize {
 }
 
 #[test]
-fn the_largest_blocks_fit_the_store_and_are_not_without_number() {
+fn largest_blocks_fit_the_store_and_their_number_is_bounded() {
     let (mut world, _, space, _) = ruled();
     let hall = world.make_hall(space, "attic");
     let labels: Vec<String> = (0..65).map(|n| format!("D-{n}")).collect();
@@ -423,7 +423,7 @@ fn the_largest_blocks_fit_the_store_and_are_not_without_number() {
 }
 
 #[test]
-fn as_many_bookings_as_can_be_named_are_cancelled_at_once_and_no_more() {
+fn block_cancels_at_most_the_bookings_it_can_list() {
     let (mut world, user, space, desk) = ruled();
     let row = |n: u64| import_row(user, desk, hour(2 + n / 20, n % 20), 1);
     let rows: Vec<ImportRow> = (0..=MAX_IN_THE_WAY as u64).map(row).collect();

@@ -81,7 +81,7 @@ fn a_large_space_is_deleted_in_steps_and_leaves_no_record() {
     let users: Vec<_> = (0..2_100)
         .map(|n| world.register(&format!("user{n}")))
         .collect();
-    // All but the ledger, remembered answers and the head.
+    // All keys except the ledger, stored replies and the head.
     let keys = |world: &World| -> Vec<Vec<u8>> {
         let all = world.store.iter().map(|(key, _)| key.to_vec());
         all.filter(|key| ![0x30, 0x40, 0x50].contains(&key[0]))

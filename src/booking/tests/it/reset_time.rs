@@ -28,7 +28,7 @@ fn sign_in(user: UserId, token: u8) -> Command {
 }
 
 #[test]
-fn nothing_from_the_future_outlives_its_lifetime() {
+fn time_reset_caps_lifetimes_from_the_future() {
     let mut world = World::new();
     let now = world.now;
     let user = world.register("anna");
@@ -65,7 +65,7 @@ fn nothing_from_the_future_outlives_its_lifetime() {
 }
 
 #[test]
-fn a_sign_in_from_the_future_keeps_tokens_working_no_longer_than_one_of_now() {
+fn time_reset_caps_token_access_from_a_future_sign_in() {
     let mut world = World::new();
     let now = world.now;
     let settings = ProviderSettings {

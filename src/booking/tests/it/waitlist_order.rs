@@ -15,7 +15,7 @@ use crate::world::{World, moment};
 use std::collections::BTreeSet;
 
 const DESKS: usize = 60;
-/// So many who look at every desk and can have none leave the rest of the list to later entries.
+/// This many entries that examine every desk without success defer the rest of the list to later log entries.
 const IN_VAIN: usize = 20;
 
 fn hours(from: u64, to: u64) -> Interval {
@@ -73,7 +73,7 @@ impl Space {
 }
 
 #[test]
-fn who_came_first_is_served_first_though_it_takes_several_entries() {
+fn waitlist_order_holds_across_several_entries() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");
@@ -107,7 +107,7 @@ fn who_came_first_is_served_first_though_it_takes_several_entries() {
     }
     all.wait(first, Some(desks[0]), hours(9, 10));
     all.wait(second, None, hours(9, 10));
-    // The second is passed over, because they are elsewhere, and somebody else gets what was free.
+    // The second user is skipped because of a booking elsewhere, and another user gets the free desk.
     all.book(second, elsewhere, hours(9, 10));
     let (user, booking) = fifth.unwrap();
     let cancel = Command::CancelBooking {
@@ -118,7 +118,7 @@ fn who_came_first_is_served_first_though_it_takes_several_entries() {
     assert_eq!(all.seat(second), Some(elsewhere));
     all.book(other, desks[5], hours(9, 10));
 
-    // All of the first hour is free at once, what the second has elsewhere too.
+    // The whole first hour is freed at once, including the second user's booking elsewhere.
     let bulk_cancel = BulkCancel {
         interval: hours(9, 10),
         hall: None,

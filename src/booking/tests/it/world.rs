@@ -167,8 +167,7 @@ impl World {
         }
     }
 
-    /// What an honest proposer says of an interval in a space whose time zone is UTC and which is
-    /// always open.
+    /// Returns the placement that a correct proposer computes for an interval, in a space that uses UTC and is always open.
     pub(crate) fn place(&self, desk: DeskId, interval: Interval) -> Placement {
         let space = query::desk(&self.store, desk).and_then(|desk| {
             let zone = query::zone_rules(&self.store, &desk);
@@ -223,7 +222,7 @@ pub(crate) fn import_row(user: UserId, desk: DeskId, interval: Interval, slots: 
     }
 }
 
-/// What the clock on the wall shows where the time zone is UTC.
+/// Returns the local time of an instant in UTC.
 pub(crate) fn local_of(moment: Instant) -> LocalStart {
     let days = moment.as_ms() / DAY_MS;
     let minute = u16::try_from(moment.as_ms() % DAY_MS / MINUTE_MS).unwrap();

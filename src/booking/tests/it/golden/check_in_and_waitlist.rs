@@ -16,8 +16,8 @@ use mesto_booking::{
 use crate::world::{local_of, moment, space_details};
 use std::collections::BTreeSet;
 
-/// A booking to which somebody comes, in both ways, and one to which nobody has come yet.
-/// `first` is the index at which the first of them is applied.
+/// Commands for both ways of checking in, and a booking without a check-in yet. `first` is the index at which the first command
+/// is applied.
 pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let (user, desk) = (UserId::from_number(0x2_0000), DeskId::from_number(0x5_0000));
     let space = SpaceId::from_number(0x3_0000);
@@ -65,7 +65,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     .collect()
 }
 
-/// Somebody waits and is promoted, somebody goes on waiting, and somebody leaves.
+/// Commands for three waitlist entries: one is promoted, one keeps waiting and one leaves.
 fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let (user, desk) = (UserId::from_number(0x2_0000), DeskId::from_number(0x5_0000));
     let space = SpaceId::from_number(0x3_0000);
@@ -146,7 +146,7 @@ fn place(hour: u64) -> Placement {
     }
 }
 
-/// What they are refused with.
+/// Returns the refusals of check-in and waitlist commands.
 pub(crate) fn refusals() -> Vec<Refusal> {
     vec![
         Refusal::CatchingUp,

@@ -1,8 +1,8 @@
 //! Golden bytes of commands, replies and stored values.
 //!
-//! `tests/golden/booking.txt` pins them, one `name hex` line each: a program that writes other
-//! bytes, or can't read these any more, would fall out with its own log. After adding values, run the tests
-//! with `MESTO_WRITE_GOLDEN=1`: the file must only gain lines.
+//! `tests/golden/booking.txt` pins them, one `name hex` line each: a program that writes other bytes, or can no longer read
+//! these, would be incompatible with its own log. After adding values, run the tests with `MESTO_WRITE_GOLDEN=1`: the file must
+//! only gain lines.
 
 mod access;
 mod admin;
@@ -397,7 +397,7 @@ fn account_commands(user: UserId) -> Vec<(&'static str, Actor, Command)> {
     let member = Actor::Member(user);
     let session = SessionId::from_number(0xf_0000);
     let old = TokenHash::new([1; 32]);
-    // Of the same session, so with the same first half.
+    // The token belongs to the same session, so its first half is the same.
     let new = TokenHash::new(std::array::from_fn(|at| if at < 16 { 1 } else { 2 }));
     vec![
         (
@@ -696,7 +696,7 @@ fn golden_file() -> Vec<(String, Vec<u8>)> {
 }
 
 #[test]
-fn today_s_bytes_are_the_golden_ones() {
+fn current_encoding_matches_the_golden_bytes() {
     let lines = golden_lines();
     if std::env::var_os("MESTO_WRITE_GOLDEN").is_some() {
         let mut text =
@@ -714,7 +714,7 @@ fn today_s_bytes_are_the_golden_ones() {
 }
 
 #[test]
-fn the_golden_bytes_still_open() {
+fn golden_bytes_still_decode() {
     let mut store = MemoryStore::new();
     let mut commands = envelopes().into_iter();
     let mut refusals = all_refusals();

@@ -20,12 +20,12 @@ use crate::{
     world::moment,
 };
 
-/// Whose a part will be, where and when.
+/// The user, desk and placement of one part.
 type Part = (Result<UserId, Refusal>, DeskId, Placement);
 
 impl Model {
-    /// Books all parts, or none; the id of what they belong to is the entry's first thing. With `organiser`, the parts of others are
-    /// judged as anybody's, and by whether their user is free.
+    /// Books all parts or none. The group or series gets the entry's first id. With `organiser`, other users' parts are judged
+    /// as for any user, and by whether their user is free.
     fn book_all(
         &mut self,
         index: u64,
@@ -96,7 +96,7 @@ impl Model {
         }
     }
 
-    /// As [`Self::book_all`]; a member is told what is wrong for anybody, if anything is.
+    /// Like [`Self::book_all`], but a member gets the conflicts that apply to any user, if there are some.
     fn book_group(
         &mut self,
         index: u64,
@@ -185,7 +185,7 @@ impl Pair {
         }
     }
 
-    /// The placement of a desk, or what is made of one that is not there.
+    /// Returns a desk's placement, or a fallback if the desk does not exist.
     fn placed(&self, desk: DeskId, time: Time) -> Placement {
         let mut placement = self.placement(desk, time);
         if placement.space.number() == 0 {
@@ -297,7 +297,7 @@ impl Pair {
         self.compare_all(actor, command, expected);
     }
 
-    /// Notes what was made together, and lets each of them say so.
+    /// Records a group or series, and links each of its bookings to it.
     fn enter(
         &mut self,
         made: Result<Vec<Booking>, Refusal>,
@@ -349,7 +349,7 @@ impl Pair {
         }
     }
 
-    /// What was made together was made whole.
+    /// Checks that every group and series was created completely.
     pub(crate) fn check_groups_and_series(&self) {
         for (_, _, ids) in &self.model.groups_and_series {
             let first = query::booking(&self.world.store, ids[0]).unwrap();

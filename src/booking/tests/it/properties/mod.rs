@@ -1,9 +1,8 @@
 //! The domain against a naive model: a plain list of bookings and the rules of the contract
 //! written down a second time, without sheets, keys or bytes.
 //!
-//! Whatever sequence of commands comes, both must answer alike; the store must end up with the
-//! same bookings on its sheets; and a second replica that applies the same bytes must end up with
-//! the same bytes.
+//! For any sequence of commands, both must give the same replies, the store's sheets must end up with the same bookings, and a
+//! second replica that applies the same bytes must end up with the same bytes.
 
 mod coverage;
 mod group_and_series;
@@ -41,7 +40,7 @@ use crate::{
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
-/// A command that was sent, when, and what it got.
+/// A submitted command with its time and reply.
 #[derive(Clone)]
 struct Submitted {
     bytes: Vec<u8>,
@@ -179,7 +178,7 @@ impl Pair {
         .encode()
     }
 
-    /// Submits a command about a booking, whose answer the model knows.
+    /// Submits a booking command and compares its reply with the model's.
     fn compare(&mut self, actor: Actor, command: Command, expected: Result<Booking, Refusal>) {
         self.compare_all(actor, command, expected.map(|booking| vec![booking]));
     }
@@ -208,7 +207,7 @@ impl Pair {
         });
     }
 
-    /// A dry run says beforehand what the command is going to be told, and changes nothing.
+    /// A dry run predicts the command's reply, and changes nothing.
     fn ask(
         &self,
         question: &Question,
@@ -289,7 +288,7 @@ impl Pair {
         if let Step::Wait { minutes, away } = *step {
             return self.wait(minutes, away);
         }
-        // What is due happens in the entry of the step itself, or of an empty command.
+        // Due timers fire in the step's own entry, or in that of an empty command.
         let before = self.world.index;
         let quiet = self.model.pass(before + 1) == 0;
         self.take(step, quiet);
@@ -317,7 +316,7 @@ impl Pair {
         self.model.now = now;
     }
 
-    /// A dry run looks at the state as it is, so it is asked only when nothing is due (`quiet`).
+    /// A dry run reads the current state, so it is only used when no timer is due (`quiet`).
     fn take(&mut self, step: &Step, quiet: bool) {
         let index = self.world.index + 1;
         match *step {
@@ -517,7 +516,7 @@ impl Pair {
         assert_eq!(answer, expected);
     }
 
-    /// Sends an earlier command again: its answer is the one that it got, and nothing changes.
+    /// Resends an earlier command, and checks that it gets the same reply and changes nothing.
     fn repeat(&mut self, step: usize) {
         let Some(Submitted { bytes, at, answer }) = self.submitted.get(step).cloned() else {
             return;
@@ -716,7 +715,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn any_history_gets_the_answers_of_the_model(steps in prop::collection::vec(a_step(), 1..90)) {
+    fn any_history_gets_the_replies_of_the_model(steps in prop::collection::vec(a_step(), 1..90)) {
         let mut pair = Pair::new();
         for step in &steps {
             pair.step(step);

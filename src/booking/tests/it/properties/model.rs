@@ -28,7 +28,7 @@ pub(crate) struct Model {
     pub(crate) bookings: Vec<Booking>,
     /// In which zone a desk is.
     pub(crate) zone_of: BTreeMap<DeskId, ZoneId>,
-    /// What zones have of their own.
+    /// The rules that each zone overrides.
     pub(crate) zones: BTreeMap<ZoneId, ZoneRules>,
     pub(crate) blocks: Vec<(BlockId, DeskId, Interval)>,
     /// Bookings whose time to check in ran out while nobody had to check in.
@@ -43,7 +43,7 @@ pub(crate) struct Leaving {
     by_member: bool,
 }
 
-/// What is due that long ago fell into an outage, and costs nobody a desk.
+/// A timer that is this late fell into an outage, and releases no desk.
 pub(crate) const MAX_LATE_MS: u64 = 10_000;
 
 /// Neither cancelled nor released.
@@ -51,7 +51,7 @@ pub(crate) fn is_active(booking: &Booking) -> bool {
     booking.cancelled_at.is_none() && booking.released_at.is_none()
 }
 
-/// What a running booking leaves at its desk when `rest` of it is at another.
+/// Returns the part of a running booking that stays at its desk when `rest` moves to another.
 fn used(booking: &Booking, rest: Interval) -> Option<Booking> {
     let interval = Interval::new(booking.interval.starts(), rest.starts()).ok()?;
     Some(Booking {
@@ -83,7 +83,7 @@ impl Model {
         Some(Interval::new(Instant::from_ms(opens), Instant::from_ms(closes)).unwrap())
     }
 
-    /// Takes their desks from those who have not come by now; answers how many timers that were.
+    /// Releases the bookings of users who have not checked in by now. Returns the number of timers fired.
     pub(crate) fn pass(&mut self, index: u64) -> usize {
         let now = self.now;
         let late = |b: &Booking| b.check_in.is_some_and(|window| window.ends() <= now);
@@ -181,7 +181,7 @@ impl Model {
         Ok(booking)
     }
 
-    /// Who is to sit there: rule 1.
+    /// Determines the booking's user (rule 1).
     pub(crate) fn guest(
         &self,
         actor: Actor,
@@ -486,12 +486,12 @@ impl Model {
         zone.map_or(rules, |zone| zone.limits(rules))
     }
 
-    /// Where a booking in this zone counts towards a quota: the zone if that sets it, else the space.
+    /// Returns the scope of a quota for a booking in this zone: the zone if it sets the quota, or else the space.
     fn account(&self, zone: Option<ZoneId>, sets: fn(&ZoneRules) -> bool) -> Option<ZoneId> {
         zone.filter(|zone| self.zones.get(zone).is_some_and(sets))
     }
 
-    /// Blocks a desk; answers the block's interval and how many bookings that cancelled.
+    /// Blocks a desk, and returns the block's interval and the number of cancelled bookings.
     pub(crate) fn block(
         &mut self,
         index: u64,

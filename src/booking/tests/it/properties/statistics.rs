@@ -12,7 +12,7 @@ use mesto_booking::{
 use crate::world::{World, import_row, moment};
 use std::collections::BTreeMap;
 
-/// What is counted is what the bookings say, desk by desk and month by month, and nothing else is.
+/// Checks that the stored counts match the bookings exactly, for each desk and month.
 pub(crate) fn check(store: &MemoryStore, bookings: &[Booking]) {
     let mut expected: BTreeMap<(SpaceId, Month, DeskId), Counts> = BTreeMap::new();
     for booking in bookings {
@@ -72,7 +72,7 @@ fn count(counts: &mut Counts, booking: &Booking) {
 }
 
 #[test]
-fn an_hour_that_is_begun_or_left_within_counts_in_part() {
+fn partial_hours_count_in_part() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");

@@ -94,7 +94,7 @@ pub(crate) enum Step {
     },
 }
 
-/// An interval, and what the proposer says of it.
+/// An interval and its placement by the proposer.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Time {
     pub(crate) starts_hour: u64,

@@ -1,8 +1,8 @@
 //! Waitlists and holds against a naive model: whatever is booked, moved, cancelled, waited for, left, confirmed, and however
 //! time passes, the same people win as in plain lists that are gone through from the beginning each time.
 //!
-//! The model remembers nothing of whom it passed over: whoever gives something up is looked at again with all that they wait
-//! for. That the domain looks at fewer, and is right, is the point.
+//! The model does not track skipped entries: when a user gives up a booking, it rechecks all their entries. The test shows that
+//! the domain checks fewer entries and still gets the same result.
 
 use mesto_booking::{
     Actor, Instant, Interval, Outcome, Refusal,
@@ -79,7 +79,7 @@ struct Waits {
     desk: Option<DeskId>,
     interval: Interval,
     hold: bool,
-    /// What is held for it, until when.
+    /// The expiry of the entry's hold, if it has one.
     held: Option<Instant>,
 }
 
@@ -166,7 +166,7 @@ impl Model {
         Some(*found.expect("what is held is a booking"))
     }
 
-    /// A running booking goes on at its desk from its start, or at another from the running hour.
+    /// A running booking continues at its desk from its start, or at another from the running hour.
     fn change_running(&mut self, booking: Sits, desk: DeskId, interval: Interval) -> bool {
         if (booking.desk, booking.interval) == (desk, interval) {
             return true;
@@ -211,7 +211,7 @@ impl Model {
         let may = self.may_sit(booking.user, interval, Some(booking))
             && self.is_desk_free(desk, interval, Some(booking));
         if may {
-            // Whoever moves what is held for them has taken it.
+            // Moving a held booking confirms it.
             self.end(booking);
             self.bookings.push(Sits {
                 interval,
@@ -243,7 +243,7 @@ impl Model {
         true
     }
 
-    /// What is due happens in order of when it was due; then those who wait are promoted, all at once.
+    /// Advances time, fires due timers in order, and then promotes all waitlist entries at once.
     fn pass(&mut self, minutes: u64) {
         self.now = self.now.plus_ms(minutes * MINUTE_MS);
         let expiry = |wait: &Waits| wait.held.map(|until| (until, 0, wait.id));
@@ -269,7 +269,7 @@ impl Model {
         self.promote(&freed);
     }
 
-    /// After an outage; what has begun is taken for confirmed.
+    /// Renews a hold after an outage. A hold whose interval has begun counts as confirmed.
     fn hold_once_more(&mut self, wait: Waits) {
         if wait.interval.starts() <= self.now {
             self.confirm(wait);
@@ -283,7 +283,7 @@ impl Model {
         waits.unwrap().held = until;
     }
 
-    /// What has become free goes to the first who may have it; whoever gave it up may have something else now.
+    /// Gives each freed desk to the first eligible entry. The user who freed it may now be eligible for another.
     fn promote(&mut self, freed: &[Sits]) {
         for wait in self.waits.clone() {
             let fits = |it: &&Sits| takes(&wait, it.desk) && it.interval.overlaps(wait.interval);
@@ -299,7 +299,7 @@ impl Model {
         }
     }
 
-    /// Gives somebody the first of these desks that is free.
+    /// Gives the entry the first of these desks that is free.
     fn seat(&mut self, wait: Waits, desks: &[DeskId]) {
         let Waits { user, interval, .. } = wait;
         if wait.held.is_some() || !self.may_sit(user, interval, None) {
@@ -338,7 +338,7 @@ struct Pair {
     users: Vec<UserId>,
     space: SpaceId,
     hall: HallId,
-    /// How many steps were let through, by what they were.
+    /// The number of accepted steps, by kind.
     done: BTreeMap<&'static str, usize>,
 }
 
@@ -509,7 +509,7 @@ impl Pair {
         ("waited", expected, answer.is_ok())
     }
 
-    /// Who sits where, and who waits for what, is the same on both sides.
+    /// Checks that the model and the store have the same bookings and waitlist entries.
     fn check(&self, after: &dyn std::fmt::Debug) {
         let store = &self.world.store;
         let mut sitting: Vec<Sits> = Vec::new();
@@ -577,7 +577,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn the_same_people_win_as_in_the_model(steps in prop::collection::vec(a_step(), 1..90)) {
+    fn waitlist_promotions_match_the_model(steps in prop::collection::vec(a_step(), 1..90)) {
         let mut pair = Pair::new();
         for step in &steps {
             pair.step(*step);
@@ -588,7 +588,7 @@ proptest! {
 
 /// So that the property above cannot pass by never getting anywhere.
 #[test]
-fn random_histories_of_waitlists_get_everywhere() {
+fn random_waitlist_histories_cover_every_step() {
     use proptest::strategy::ValueTree;
     let mut runner = proptest::test_runner::TestRunner::deterministic();
     let mut done: BTreeMap<&str, usize> = BTreeMap::new();

@@ -228,7 +228,7 @@ impl Story {
         }
     }
 
-    /// What the ledger says of accounts, settings and invitations after a log index.
+    /// Formats the ledger's events about accounts, settings and invitations after a log index.
     pub(crate) fn noted(&self, after: u64) -> String {
         let mut text = String::new();
         for Record { event, .. } in query::ledger(&self.world.store, (after + 1, 0), 1_000) {

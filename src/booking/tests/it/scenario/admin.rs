@@ -138,7 +138,7 @@ impl Story {
         }
     }
 
-    /// Remembers a floor's desks by what stands on them now.
+    /// Records a floor's desks under their current labels.
     pub(crate) fn name_desks_of(&mut self, name: &str, id: HallId) {
         self.halls.insert(name.to_owned(), id);
         let hall = query::hall(&self.world.store, id).unwrap();
@@ -238,7 +238,7 @@ impl Story {
         }
     }
 
-    /// What was said to the user of a booking that was cancelled with others.
+    /// Returns the notice that a bulk cancel gave to the booking's user.
     pub(crate) fn notice(&self, booking: &str) -> String {
         let booking = query::booking(&self.world.store, self.booking(booking)).unwrap();
         let details = query::booking_details(&self.world.store, booking);

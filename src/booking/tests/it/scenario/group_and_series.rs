@@ -225,7 +225,7 @@ fn fits_a_command(actor: Actor, command: &Command) {
 }
 
 #[test]
-fn the_largest_group_and_series_and_their_answers_fit_the_store() {
+fn largest_group_and_series_and_their_replies_fit_the_store() {
     let (mut world, desks, emails) = large();
     let user = query::user_by_email(&world.store, &emails[0]).unwrap().id;
     let anna = Actor::Member(user);

@@ -1,8 +1,8 @@
 //! Scenarios: `tests/scripts/*.txt`, stories that read without Rust.
 //!
-//! A `#` line is a comment. A line at the margin is a command. The indented lines under it are
-//! the answer that it must get, word for word. Times are `HH:MM` on day 1, a Monday, or `3T09:00`
-//! on day 3, in UTC; the clock stands still unless `now` turns it. Options are `name=value`.
+//! A `#` line is a comment. A line at the margin is a command. The indented lines under it are the expected reply, word for
+//! word. Times are `HH:MM` on day 1, a Monday, or `3T09:00` on day 3, in UTC; the clock only moves when `now` sets it. Options
+//! are `name=value`.
 
 mod access;
 mod admin;
@@ -19,7 +19,7 @@ use std::fmt::Write as _;
 use std::path::Path;
 
 #[test]
-fn every_booking_scenario_is_answered_as_written() {
+fn every_booking_scenario_gets_its_expected_replies() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scripts");
     let mut files: Vec<_> = std::fs::read_dir(&folder)
         .unwrap_or_else(|error| panic!("{} cannot be read: {error}", folder.display()))
@@ -37,7 +37,7 @@ fn every_booking_scenario_is_answered_as_written() {
 }
 
 #[test]
-fn a_wrong_answer_is_noticed() {
+fn wrong_scenario_reply_is_detected() {
     let script = "register anna\n  user anna member v1\n\nregister anna\n  user anna member v1\n";
     let failures = run_script("planted", script);
     assert!(failures.contains("refused email_taken"), "{failures}");
@@ -55,7 +55,7 @@ pub(crate) fn is_command(line: &str) -> bool {
     !line.is_empty() && !line.starts_with([' ', '#'])
 }
 
-/// Runs a script in a world of its own; what went wrong comes back as text.
+/// Runs a script in a fresh world, and returns the failures as text.
 fn run_script(name: &str, script: &str) -> String {
     let mut story = Story::new();
     let mut failures = String::new();

@@ -153,7 +153,7 @@ impl Story {
         text
     }
 
-    /// What whoever has this token sees of a user's bookings.
+    /// Formats the bookings that the holder of this feed token sees.
     pub(crate) fn feed(&self, token: TokenHash, interval: &str) -> String {
         let store = &self.world.store;
         let Some(user) = query::feed_by_token(store, token) else {
@@ -252,7 +252,7 @@ impl Story {
         )
     }
 
-    /// How many answers the state remembers, of clients' and of nodes' keys.
+    /// Formats the number of stored replies under clients' keys and under nodes' keys.
     pub(crate) fn answers(&self) -> String {
         let of = |key_space| {
             self.world
@@ -264,7 +264,7 @@ impl Story {
         format!("clients {} nodes {}", of(0), of(1))
     }
 
-    // Answers as text.
+    // Formats a reply as text.
 
     pub(crate) fn reply(&self, reply: &Reply) -> String {
         let again = if reply.replayed { "again: " } else { "" };
@@ -395,7 +395,7 @@ impl Story {
         }
     }
 
-    /// What a dry run says: the rules that are broken, or cannot be told.
+    /// Formats the result of a dry run: the rules that are broken or cannot be decided.
     pub(crate) fn check(&self, question: &Question, placement: &Placement) -> String {
         let world = &self.world;
         let findings = match check(&world.store, world.now, world.format, question, placement) {

@@ -449,7 +449,7 @@ impl Story {
         placement
     }
 
-    /// Remembers what the answer made under the name that the command gave it.
+    /// Records the objects that the reply created, under the names that the command gave them.
     fn name_new_things(&mut self, line: &Line<'_>, reply: &Reply) {
         self.name_promoted();
         let Ok(outcome) = &reply.result else { return };

@@ -52,7 +52,7 @@ impl Story {
         })
     }
 
-    /// What the leader proposes when a schedule has changed.
+    /// Builds the command that the leader proposes after a schedule change.
     fn resolve_command(&self, line: &Line<'_>) -> (Actor, Command) {
         let store = &self.world.store;
         let outdated = query::outdated_lists(store);

@@ -114,7 +114,7 @@ impl Story {
         }
     }
 
-    /// What a webhook is to be told of, behind its cursor.
+    /// Returns the events after a webhook's cursor that it should receive.
     fn behind(&self, hook: &Webhook) -> Vec<(MessageId, Event)> {
         let from = MessageId::from_number(hook.cursor).origin();
         let records = query::ledger(&self.world.store, from, 1_000).into_iter();
@@ -126,7 +126,7 @@ impl Story {
             .collect()
     }
 
-    /// All webhooks, each with what it is to be told of.
+    /// Formats all webhooks, each with its pending events.
     pub(crate) fn hooks(&self) -> String {
         let mut text = String::new();
         for hook in query::webhooks(&self.world.store) {
