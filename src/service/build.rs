@@ -7,7 +7,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-/// Where the translations of emails and of pages are. Each package has one of these folders.
+/// The folders with the translations of emails and pages. Each package has one of these folders.
 const FOLDERS: [&str; 2] = ["mail/i18n", "shared/i18n"];
 
 /// The sorted names in a folder, without hidden ones.

@@ -37,7 +37,7 @@ pub(super) struct Cached {
     pub(super) validity: Validity,
 }
 
-/// What a cached response about a space depends on.
+/// The conditions under which a cached response about a space is valid.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Validity {
     pub(super) space: SpaceId,
@@ -53,7 +53,7 @@ pub(super) struct Validity {
 }
 
 impl Validity {
-    /// Whether the answer would be the same now.
+    /// Whether the response would be the same now.
     pub(super) fn is_valid(&self, view: &ReadView<'_>) -> bool {
         !(self.is_private && view.is_stranger)
             && view.now >= self.since

@@ -35,16 +35,16 @@ impl Caller {
 pub enum AuthMethod {
     /// A session that they have signed in to.
     Session(SessionId),
-    /// A token of theirs, which is good for some things only.
+    /// One of the user's API tokens, limited to its scopes.
     Token { id: ApiTokenId, scopes: Scopes },
 }
 
 /// A caller with the rights of some space's front desk. Each use case checks which space.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Staff {
-    /// A signed-in administrator, or somebody at a front desk.
+    /// A signed-in administrator or front desk user.
     User(Caller),
-    /// Whoever holds the operator's token.
+    /// The holder of the operator's token.
     Operator,
 }
 
@@ -81,12 +81,12 @@ impl From<Admin> for Staff {
 pub enum Admin {
     /// A signed-in administrator.
     User(Caller),
-    /// Whoever holds the operator's token.
+    /// The holder of the operator's token.
     Operator,
 }
 
 impl Admin {
-    /// Who acts, for the state machine.
+    /// Returns the actor for the state machine.
     #[must_use]
     pub fn actor(&self) -> Actor {
         match self {
@@ -105,7 +105,7 @@ impl Admin {
     }
 }
 
-/// Whom a read is for. It decides whether private spaces exist in that read.
+/// The viewer of a read, which determines whether private spaces are visible.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Viewer {
     /// Nobody is signed in. `None` converts to this, so a read that names nobody sees no private space.

@@ -1,8 +1,8 @@
 //! The clock abstraction, and the only file that reads the wall clock.
 //!
-//! Everything that needs to know what time it is takes a [`Clock`], so that tests and the simulator decide the time.
-//! The wall clock never decides about a booking: the leader stamps each log entry, and the replicated time that follows
-//! from the stamps never runs backwards. What is asked here only dates tokens, windows of failed sign-ins and log lines.
+//! All code that needs the time takes a [`Clock`], so that tests and the simulator decide the time. The wall clock never
+//! decides about a booking: the leader stamps each log entry, and the replicated time that follows from the stamps never runs
+//! backwards. This clock only dates tokens, windows of failed sign-ins and log lines.
 
 use std::{
     fmt,
@@ -25,8 +25,8 @@ pub struct SystemClock;
 
 impl Clock for SystemClock {
     fn now_ms(&self) -> u64 {
-        // A machine whose clock is set before 1970 is told that it is 1970: tokens are then refused as not yet valid,
-        // which is a clearer failure than a panic.
+        // A clock that is set before 1970 reads as 1970: tokens are then refused as not yet valid, which is a clearer failure
+        // than a panic.
         SystemTime::now()
             .duration_since(UNIX_EPOCH)
             .map_or(0, |since| {
@@ -35,7 +35,7 @@ impl Clock for SystemClock {
     }
 }
 
-/// A clock that stands still until it is told otherwise.
+/// A clock that only moves when it is set or advanced.
 #[derive(Debug, Clone)]
 pub struct ManualClock {
     now_ms: Arc<AtomicU64>,
@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_machine_knows_that_it_is_later_than_2025() {
+    fn system_clock_is_later_than_2025() {
         assert!(SystemClock.now_ms() > 1_735_689_600_000);
     }
 

@@ -1,6 +1,6 @@
 //! The source of randomness for tokens, salts, keys, and the dedup keys of commands that came without one.
 //!
-//! Randomness is drawn before a command is proposed, never while one is applied. In production it comes from a
+//! Randomness is generated before a command is proposed, never while one is applied. In production it comes from a
 //! cryptographic generator that the operating system seeds; a test or the simulator gives a reproducible source.
 
 use std::fmt;
@@ -30,7 +30,7 @@ impl Entropy for SystemEntropy {
     }
 }
 
-/// A stream of bytes that follows from a seed: for tests and simulation only.
+/// A stream of bytes derived from a seed: for tests and simulation only.
 pub struct SeededEntropy(Mutex<blake3::OutputReader>);
 
 impl SeededEntropy {
@@ -60,12 +60,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_system_does_not_repeat_itself() {
+    fn system_randomness_does_not_repeat() {
         assert_ne!(random::<32>(&SystemEntropy), random::<32>(&SystemEntropy));
     }
 
     #[test]
-    fn a_seed_repeats_itself_but_its_stream_does_not() {
+    fn seeded_stream_is_reproducible_and_does_not_repeat() {
         let (one, other) = (SeededEntropy::new(7), SeededEntropy::new(7));
         let first = random::<16>(&one);
         assert_eq!(first, random::<16>(&other));

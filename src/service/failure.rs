@@ -13,7 +13,7 @@ use crate::{
     text::Expected,
 };
 
-/// Why a use case has no outcome. What each means to a client is said in one place, beside the HTTP code.
+/// The reason why a use case failed. The meaning of each variant for a client is defined in one place, beside its HTTP code.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Failure {
     /// The state machine said no.
@@ -24,7 +24,7 @@ pub enum Failure {
     Read(ReadError),
     /// An operator's request was not carried out.
     Control(ControlError),
-    /// Fields are not what they should be.
+    /// Some fields are invalid.
     Fields(Vec<FieldError>),
     /// No valid access token.
     Unauthenticated,
@@ -44,7 +44,7 @@ pub enum Failure {
     MailOff,
     /// No such thing, or not one that the caller may know of.
     NotFound(&'static str),
-    /// Too many failed tries, or emails.
+    /// Too many failed attempts or emails.
     TooManyAttempts {
         /// When the next may be made.
         retry_after_s: u64,
@@ -55,13 +55,13 @@ pub enum Failure {
     DataKeyMissing(DataKeyId),
     /// A queue is full.
     Busy,
-    /// What was asked took effect, wholly or in part, before this went wrong.
+    /// The request took effect, wholly or in part, before this failure.
     After(Box<Failure>),
     /// A defect; the text is for the log.
     Internal(&'static str),
 }
 
-/// A refusal, and what may help the one who was refused.
+/// A refusal, with details that may help the caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refused {
     pub refusal: Refusal,
@@ -80,19 +80,19 @@ pub struct Refused {
 /// One refused booking of a group or series.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RefusedPart {
-    /// What clients call it: a seat, an occurrence.
+    /// The clients' name for the part: a seat or an occurrence.
     pub name: &'static str,
-    /// Which one of them, from 0.
+    /// The zero-based number of the part.
     pub number: u16,
     pub refusal: Refusal,
     pub desk: DeskId,
-    /// When, and in whose local time to show it; `None` where that cannot be worked out any more.
+    /// The part's interval and the time zone to show it in; `None` if that can no longer be computed.
     pub when: Option<(Interval, TimeZoneName)>,
     /// For a taken desk: the user's own booking, if that is what occupies it.
     pub own: Option<BookingId>,
     /// Whether it was asked for the caller.
     pub is_callers: bool,
-    /// Whether it would be another's, of whose bookings the caller is told nothing but that they are in the way.
+    /// Whether the part is for another user. The caller learns only that this user's bookings conflict.
     pub is_anothers: bool,
     /// Whether the caller may not know the limits of the part's user.
     pub hides_limits: bool,
@@ -100,7 +100,7 @@ pub struct RefusedPart {
     pub alternatives: Vec<(String, String)>,
 }
 
-/// One field that is not what it should be.
+/// An invalid field.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FieldError {
     /// A JSON pointer into the body.
@@ -140,13 +140,14 @@ impl FieldError {
 }
 
 impl Failure {
-    /// One field that is not what it should be.
+    /// Returns the failure for one invalid field.
     pub fn field(pointer: &str, code: &'static str, detail: impl Into<String>) -> Self {
         Self::Fields(vec![FieldError::new(pointer, code, detail)])
     }
 
-    /// The same, after something took effect. To be called wherever a use case can still fail once a command of its
-    /// was decided: every other variant promises that nothing happened, unless it says itself that nobody knows.
+    /// Marks the failure as having occurred after an effect. Call it wherever a use case can still fail after one of its
+    /// commands was decided, because every other variant promises that nothing happened, unless it states that the outcome is
+    /// unknown.
     #[must_use]
     pub fn after(self) -> Self {
         match self {
@@ -208,7 +209,7 @@ impl From<crate::accounts::passwords::Busy> for Failure {
     }
 }
 
-/// Something was decided, but not what was proposed.
+/// Returns the failure for an outcome that does not match the proposed command.
 pub(super) fn unexpected() -> Failure {
     Failure::Internal("the state machine answered with an outcome of another kind").after()
 }

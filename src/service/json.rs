@@ -23,7 +23,7 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
             (when(interval), booking.to_string(), desk.to_string());
         json!({"booking": booking, "desk": desk, "starts_at": starts_at, "ends_at": ends_at})
     };
-    // Who waits is left out.
+    // The waiting user is omitted.
     let waited = |wait: &WaitId, booking: Option<&BookingId>| {
         let booking = booking.map(ToString::to_string);
         json!({"wait": wait.to_string(), "booking": booking})
@@ -118,7 +118,7 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
             let (from, until) = when(interval);
             json!({"desk": desk.to_string(), "from": from, "until": until})
         }
-        // What is done to accounts belongs to no space, so nobody who follows one is told.
+        // Account events belong to no space, so subscribers to a space never receive them.
         EventKind::SpaceChanged
         | EventKind::FeedOpened { .. }
         | EventKind::FeedClosed { .. }

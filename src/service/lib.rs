@@ -108,7 +108,7 @@ pub struct Service {
     emails_by_account: RateLimiter,
     emails_by_address: RateLimiter,
     mail_queue: Arc<MailQueue>,
-    /// What this node's mailer sees, while the node leads.
+    /// The outage that this node's mailer observes while the node leads.
     mail_outage: Mutex<Option<Outage>>,
     callable_networks: Vec<Network>,
     configurator: OnceLock<Arc<dyn Configurator>>,

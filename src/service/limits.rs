@@ -6,7 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// What an operator may set. Every field has a default that suits a coworking of some hundred members.
+/// The limits that an operator may set. Every field has a default that suits a coworking of some hundred members.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Limits {
@@ -32,7 +32,7 @@ pub struct Limits {
     pub body_bytes: usize,
     /// The longest body of a page of imported bookings, or of a whole space.
     pub page_body_bytes: usize,
-    /// Passwords that are hashed at once; 0 stands for the number of cores.
+    /// Passwords that are hashed at once; 0 means the number of cores.
     pub password_hashes: usize,
     /// Requests that may wait for a password to be hashed; more are refused at once.
     pub password_queue: usize,
@@ -44,7 +44,7 @@ pub struct Limits {
     pub failed_sign_ins_per_address: u32,
     /// The window in which failed sign-ins, and emails, are counted.
     pub failed_sign_ins_window_ms: u64,
-    /// Emails that one account may be sent, because somebody asked for them, within the window.
+    /// The number of requested emails that one account may receive within the window.
     pub emails_per_account: u32,
     /// Emails that may be asked for from one address within the window.
     pub emails_per_address: u32,
@@ -56,10 +56,9 @@ pub struct Limits {
     pub event_keep_alive_ms: u64,
 }
 
-/// So many bookings are looked at, and the rest of their day, to tell an administrator which stand where a space is closed.
+/// The number of bookings that are examined, plus the rest of their day, to find those at times when a space is closed.
 pub const OUTSIDE_HOURS_SCAN_MAX: usize = 10_000;
-/// How often the leader looks whether a timer is due, in milliseconds: what is due happens about so late while nobody
-/// writes.
+/// How often the leader checks for due timers, in milliseconds. Without other writes, timers fire about this late.
 pub const TIMER_POLL_MS: u64 = 250;
 /// How often a command is sent again because more timers are due than one log entry fires.
 pub const CATCH_UP_TRIES: usize = 256;
@@ -93,7 +92,7 @@ impl Default for Limits {
     }
 }
 
-/// How much of a body that is too long is read all the same, in bytes, so that its sender hears why it is refused.
+/// The number of bytes of an oversized body that are still read, so that its sender receives the refusal.
 pub const DISCARDED_BYTES: usize = 32 << 20;
 /// For how long that is done at the most.
 pub const DISCARDING_MS: u64 = 5_000;
@@ -103,13 +102,13 @@ pub const HEADER_BYTES: usize = 32 * 1024;
 pub const HEADERS_MAX: usize = 64;
 /// The longest path and query, in bytes.
 pub const URI_BYTES: usize = 4 * 1024;
-/// Requests that wait for an index at once, beside those that are worked on.
+/// The maximum number of requests that wait for an index, in addition to those in flight.
 pub const INDEX_WAITS_MAX: usize = 256;
 /// How many log entries ahead an index may be that is waited for: more than a node applies in the time.
 pub const INDEX_AHEAD_MAX: u64 = 100_000;
 /// Backups that a node hands out at once.
 pub const BACKUPS_MAX: usize = 2;
-/// How long a snapshot that somebody asks for may take, in seconds. One of ten million bookings takes about a minute.
+/// How long a requested snapshot may take, in seconds. A snapshot of ten million bookings takes about a minute.
 pub const SNAPSHOT_S: u64 = 600;
 /// Files that a node receives and works on at once.
 pub const UPLOADS_MAX: usize = 4;
@@ -117,7 +116,7 @@ pub const UPLOADS_MAX: usize = 4;
 pub const UPLOAD_BODY_S: u64 = 300;
 /// How much longer than other requests an upload may take as a whole, in seconds.
 pub const UPLOAD_S: u64 = 900;
-/// How long whoever fetches a backup may take to read on, in milliseconds.
+/// How long a client that downloads a backup may stall, in milliseconds.
 pub const BACKUP_STALL_MS: u64 = 60_000;
 /// The longest `X-Request-Id`, in bytes.
 pub const REQUEST_ID_BYTES: usize = 128;
@@ -147,9 +146,9 @@ pub const LOGO_PIXELS: (u32, u32) = (640, 192);
 pub const LOGO_BYTES: usize = 48 * 1024;
 /// The recovery codes that go with a second factor.
 pub const RECOVERY_CODES: usize = 10;
-/// A body that is not there after so long, in milliseconds, is a slow one.
+/// A body that has not arrived after this many milliseconds counts as slow.
 pub const SLOW_BODY_MS: u64 = 250;
-/// Of the requests that are worked on, this part may wait for slow bodies: one in so many.
+/// One in this many of the requests in flight may be waiting for a slow body.
 pub const SLOW_BODIES_PART: usize = 4;
 /// Wrong passwords that one account may have from all addresses together, for each that it may have from one.
 pub const FAILURES_FROM_ANYWHERE: u32 = 10;
@@ -159,13 +158,13 @@ pub const PASSWORDS_OF_ONE_ACCOUNT: usize = 4;
 pub const MAIL_QUEUE_EMAILS: usize = 256;
 /// The emails that a folder of the file transport keeps; the oldest is removed.
 pub const MAIL_FOLDER_EMAILS: usize = 1_000;
-/// How long an invitation is good for where nothing else is asked for.
+/// The default validity of an invitation.
 pub const INVITE_DAYS_DEFAULT: u16 = 7;
-/// How long an API token is good for where nothing else is asked for.
+/// The default validity of an API token.
 pub const API_TOKEN_DAYS_DEFAULT: u16 = 90;
 /// The most items of a page, and the default.
 pub const PAGE_ITEMS_MAX: usize = 100;
-/// The number of items of a page where none is asked for.
+/// The default number of items on a page.
 pub const PAGE_ITEMS_DEFAULT: usize = 50;
 /// The most features that an availability query may ask for.
 pub const FILTER_FEATURES_MAX: usize = 16;
@@ -202,7 +201,7 @@ pub const FEED_DAYS_AHEAD: u64 = 400;
 pub const FEED_ITEMS_MAX: usize = 1_000;
 /// Months that one call of analytics covers.
 pub const ANALYTICS_MONTHS_MAX: usize = 24;
-/// Desks that an answer of analytics lists; a table as CSV has all of them.
+/// The maximum number of desks in an analytics response. A CSV table has all of them.
 pub const ANALYTICS_DESKS_MAX: usize = 1_000;
 /// Bookings of one account in its export.
 pub const EXPORT_BOOKINGS_MAX: usize = 10_000;
@@ -210,7 +209,7 @@ pub const EXPORT_BOOKINGS_MAX: usize = 10_000;
 pub const WEBHOOK_ATTEMPT_MS: u64 = 15_000;
 /// How long finding, calling and greeting a webhook's receiver may take, in milliseconds.
 pub const WEBHOOK_CONNECT_MS: u64 = 5_000;
-/// How long what a webhook's receiver says after its status is listened to, in milliseconds.
+/// How long the rest of a webhook receiver's response is read after its status, in milliseconds.
 pub const WEBHOOK_REST_MS: u64 = 1_000;
 /// How much of that is read at most, in bytes.
 pub const WEBHOOK_ANSWER_BYTES: usize = 64 * 1024;

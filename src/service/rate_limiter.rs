@@ -49,7 +49,7 @@ impl RateLimiter {
     /// Whether another attempt of `key` may be made.
     ///
     /// # Errors
-    /// Answers after how many seconds it may.
+    /// Returns the number of seconds until the next attempt is allowed.
     pub fn check(&self, key: &str, now_ms: u64) -> Result<(), u64> {
         let table = self.table.lock();
         match table.counters.get(&digest(key)) {

@@ -1,17 +1,17 @@
 //! Reads of the replicated state, and their consistency levels.
 //!
-//! Reads are linearizable unless asked otherwise: a barrier first, then one look at the local state, in which the
-//! caller's session, account and role are read again, so that neither a closed session nor a role that was taken away
-//! can read. A write by a session that was closed on another node less than a replication delay ago may still be taken;
-//! nothing but that delay is between the two. A role that was taken away is no such case, since the state machine looks
-//! roles up itself, but for what administrators ask of the cluster, which does not go through the state machine.
+//! Reads are linearizable by default: first a barrier, then one view of the local state. The caller's session, account and role
+//! are read again in that view, so that a closed session or a revoked role cannot read. A write may still be accepted from a
+//! session that was closed on another node less than one replication delay ago. A revoked role has no such window, because the
+//! state machine checks roles itself. The exception is administrators' cluster operations, which do not go through the state
+//! machine.
 //!
 //! Private spaces are enforced here: a read for a [`Viewer::Stranger`] gets a store in which they do not exist, and so does a read
 //! for a caller who must still verify their address. Only a cache can bypass that store, so each one asks [`ReadView::is_stranger`]
 //! before it returns an entry.
 //!
-//! Time, for what is shown, is the later of the replicated time and this node's clock: a slot that has started by
-//! either is not offered. What is decided goes by the replicated time only.
+//! For display, the time is the later of the replicated time and this node's clock, so a slot that has started by either is not
+//! offered. Decisions use only the replicated time.
 
 use std::time::Duration;
 
@@ -72,7 +72,7 @@ impl<T> Indexed<Result<T, Failure>> {
     }
 }
 
-/// What a read sees: one consistent state and the time.
+/// The view of a read: one consistent state and the time.
 pub struct ReadView<'a> {
     pub store: &'a dyn Store,
     /// The later of replicated and local time.
@@ -148,8 +148,8 @@ impl Service {
         indexed.transpose()
     }
 
-    /// As [`Self::read`], but hides no space, so `reader` must show only what is the caller's own. A member who must still verify
-    /// their address keeps sight of their bookings, and can give them back.
+    /// As [`Self::read`], but hides no space, so `reader` must show only the caller's own data. A member who must still verify
+    /// their address can still see and cancel their bookings.
     pub(crate) async fn read_own<T>(
         &self,
         caller: &Caller,
@@ -195,7 +195,7 @@ impl Service {
             .await
     }
 
-    /// As [`Self::read_as_admin`], as fresh as asked.
+    /// Like [`Self::read_as_admin`], with the requested consistency.
     pub(crate) async fn read_as_admin_at<T>(
         &self,
         admin: &Admin,

@@ -1,18 +1,18 @@
 //! One-time secrets: shown once, and again only to a retry with the same `Idempotency-Key`.
 //!
-//! What is shown is never stored, so a retry could not be told it; and a node may be asked again that is not the one that drew
-//! it. So with a key the secret follows from three things, by a keyed hash:
+//! A secret is shown but never stored, so a retry could not read it back, and the retry may reach another node than the one
+//! that generated it. With an idempotency key, the secret is therefore derived by a keyed hash from three inputs:
 //!
 //! ```text
 //! a key that signs access tokens    in the state: nobody outside of the cluster has it
-//! a seed, drawn afresh for each try  in the envelope; that of the try which is decided is kept with its answer
+//! a new seed for each attempt       in the envelope; the decided attempt's seed is stored with its reply
 //! the Idempotency-Key itself        with the client alone: the state has a hash of it
 //! ```
 //!
-//! Tries that race are all told what follows from the one seed that was decided. Once the answer is forgotten its seed is too,
-//! so whoever uses a key again after that gets another secret: one that was revoked, used or has expired never comes back.
+//! Concurrent attempts all get the secret derived from the one seed that was decided. The seed expires with the stored reply,
+//! so reusing a key after that gives a different secret. A secret that was revoked, used or has expired never comes back.
 //!
-//! Without a key nobody can ask again, and the secret is drawn at random.
+//! Without a key there can be no retry, so the secret is random.
 
 use mesto_booking::{
     Actor, Command, DedupKey, Envelope, Fingerprint, Reply,
@@ -27,7 +27,7 @@ use crate::{
     write::{IdempotencyKey, into_proposed},
 };
 
-/// A request whose response contains a secret. All its tries have the same fields.
+/// A request whose response contains a secret. All its attempts have the same fields.
 #[derive(Clone, Copy)]
 pub(super) struct SecretRequest<'a> {
     pub(super) context: &'a Context,
@@ -60,10 +60,10 @@ impl Write {
 }
 
 impl Service {
-    /// Draws a secret, proposes what `command` makes of it, and tells the secret that was decided: another try's, if that
-    /// came first. `label` keeps the secrets of different calls apart.
+    /// Generates a secret, proposes the command that `command` builds from it, and returns the decided secret, which is another
+    /// attempt's if that came first. `label` separates the secrets of different calls.
     ///
-    /// Where `command` fails, a retry still gets the first answer: see [`Service::replay_or`].
+    /// If `command` fails, a retry still gets the first reply: see [`Service::replay_or`].
     pub(super) async fn propose_with_secret<const N: usize>(
         &self,
         request: SecretRequest<'_>,

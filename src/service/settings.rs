@@ -13,10 +13,10 @@ use crate::{
     failure::unexpected,
 };
 
-/// A change of settings. What is left out stays.
+/// A change of settings. Omitted fields keep their values.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SettingsChange {
-    /// Who may register.
+    /// The registration policy.
     pub registration: Option<Registration>,
     /// Whether an address must be verified before its user books.
     pub verify_email: Option<bool>,
@@ -31,7 +31,7 @@ pub struct SettingsChange {
 }
 
 impl Service {
-    /// What is set, for administrators.
+    /// Returns the settings, for administrators.
     pub async fn settings(
         &self,
         admin: &Admin,
@@ -64,7 +64,7 @@ impl Service {
         Ok(())
     }
 
-    /// Changes what is set.
+    /// Changes the settings.
     ///
     /// # Errors
     /// Fails if it has another version by now or is out of bounds.

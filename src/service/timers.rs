@@ -1,8 +1,8 @@
 //! The leader's timer loop: fires due timers while nobody writes, and re-resolves waitlists and recounts bookings after a schedule changes.
 //!
-//! What is due happens in the next log entry, whatever that is. So that there is one, the leader looks a few times a second
-//! whether a timer of its state is due, and if so proposes an empty command. A leader that cannot reach a quorum, or is none
-//! any more, achieves nothing by it; whoever leads next goes on. Followers only look at whether they lead.
+//! Due timers fire in the next log entry, whatever its command. To ensure that there is such an entry, the leader checks a few
+//! times a second whether a timer is due, and if so proposes an empty command. The proposal has no effect if the leader has no
+//! quorum or has been replaced; the next leader then continues. Followers only check whether they lead.
 
 use std::{sync::Arc, time::Duration};
 
@@ -26,8 +26,8 @@ impl Service {
         }
     }
 
-    /// Proposes an empty command if something is due by this node's clock, and goes on for as long as something is due by the
-    /// log's own stamps, which is when there is more than one entry does. If it does not work out, the next look goes on.
+    /// Proposes an empty command if a timer is due by this node's clock. Repeats while timers are due by the log's own stamps,
+    /// which happens when more are due than one entry fires. After a failure, the next poll continues.
     ///
     /// The two are not the same where another node leads by now, and its clock is behind: then the entry brings nothing about,
     /// nor would hundreds more.
@@ -46,7 +46,7 @@ impl Service {
                     return;
                 }
             };
-            // The next look must see what this one did.
+            // The next read must see this proposal's effect.
             let reached = self.replica.wait_applied(index, self.read_deadline());
             if reached.await.is_err() {
                 return;

@@ -1,12 +1,12 @@
 //! Proposing commands, with idempotency keys that make a retry safe.
 //!
-//! Every envelope carries a dedup key: the client's `Idempotency-Key` where there is one, bound to who uses it, else
-//! one that this node draws for its own retries. The fingerprint covers method, path and body as the client meant it:
-//! the same key with another fingerprint is refused by the state machine. A password never goes into a fingerprint as
-//! it is, since a fast hash of it in the replicated state would be worth stealing; its Argon2 hash stands in for it.
+//! Every envelope carries a dedup key: the client's `Idempotency-Key`, bound to its user, or else a key that this node
+//! generates for its own retries. The fingerprint covers the method, path and body of the client's request, and the state
+//! machine refuses the same key with another fingerprint. A fingerprint never contains a plain password, because a fast hash of
+//! it in the replicated state would be worth stealing; it contains the Argon2 hash instead.
 //!
-//! A retry must get the first answer even where the command can no longer be made: the booking has moved on, say. So a
-//! use case that computes its command from the state asks [`Service::replay_or`] before it says no by itself.
+//! A retry must get the first reply even if the command can no longer be built, for example because the booking has moved. So a
+//! use case that computes its command from the state calls [`Service::replay_or`] before it fails by itself.
 
 use std::{fmt, time::Duration};
 
@@ -55,7 +55,7 @@ pub struct Write {
     pub context: Context,
     /// The client's key, if it sent one.
     pub key: Option<IdempotencyKey>,
-    /// What was asked, as the client meant it.
+    /// The fingerprint of the client's original request.
     pub fingerprint: Fingerprint,
 }
 
@@ -67,11 +67,11 @@ pub struct Proposed {
     pub outcome: Outcome,
 }
 
-/// What became of a command that rests on a schedule.
+/// The result of a command that depends on a schedule.
 pub(super) struct Scheduled<T> {
-    /// What was prepared for the last proposal; `None` if nothing was proposed.
+    /// The value prepared for the last proposal; `None` if nothing was proposed.
     pub(super) prepared: Option<T>,
-    /// What was decided, or why nothing was.
+    /// The decision, or the failure that prevented one.
     pub(super) decided: Result<Proposed, Failure>,
 }
 
@@ -134,7 +134,7 @@ impl Service {
         into_proposed(self.send(context, &envelope).await?)
     }
 
-    /// Proposes a command until it is decided; a refusal that is remembered is an answer like any other.
+    /// Proposes a command until it is decided. A stored refusal counts as a decision.
     pub(super) async fn send(
         &self,
         context: &Context,
@@ -159,7 +159,7 @@ impl Service {
                 Failure::Internal("the reply of the state machine does not decode").after()
             })?;
             match reply.result {
-                // Each try has done a part of what is due, so there is no reason to wait before the next.
+                // Each attempt fires some of the due timers, so there is no reason to wait before the next.
                 Err(Refusal::CatchingUp) if tries < CATCH_UP_TRIES && Instant::now() < end => {}
                 Err(refusal) if refusal.is_transient() => {
                     return Err(Failure::refused(refusal, decided.index));
@@ -182,7 +182,7 @@ impl Service {
     }
 
     /// Prepares a command from this node's schedule and proposes it. If the schedule has changed, catches up and retries, a
-    /// bounded number of times. A request that cannot be prepared may be a retry, and then gets the first answer; see
+    /// bounded number of times. A request that cannot be prepared may be a retry, and then gets the first reply; see
     /// [`Self::replay_or`].
     pub(super) async fn propose_by_schedule<T, F>(
         &self,
@@ -252,14 +252,14 @@ impl Service {
         given.ok_or(failure)
     }
 
-    /// The answer that a client's key has already got, if it has got one.
+    /// Returns the reply that is stored under a client's key, if any.
     pub(super) async fn stored_reply(
         &self,
         dedup: DedupKey,
         fingerprint: Fingerprint,
     ) -> Result<Option<Reply>, Failure> {
         let given = self.read(None, Consistency::Linearizable, |view| {
-            // By replicated time, as it is decided: by this node's clock the answer may be forgotten already.
+            // Use the replicated time, as `apply` does. By this node's clock the reply may already have expired.
             query::answer(view.store, dedup, fingerprint, view.stamp())
         });
         Ok(given.await?.value)

@@ -1,7 +1,7 @@
 //! Accounts: registration, and a user's own profile, password, data export and erasure.
 //!
 //! Passwords are hashed before anything is proposed. With an `Idempotency-Key` a retried registration gets the account that the
-//! first try made.
+//! first attempt made.
 
 use std::net::IpAddr;
 
@@ -76,8 +76,8 @@ pub struct Export {
 }
 
 impl Service {
-    /// Makes an account. With a key, the salt follows from the key and the email, so that a retry hashes to the same
-    /// and the hash can stand for the password in the fingerprint.
+    /// Creates an account. With an idempotency key, the salt is derived from the key and the email, so that a retry gives the
+    /// same hash and the hash can replace the password in the fingerprint.
     ///
     /// # Errors
     /// Fails if the account is refused, too many from this address were, or too many passwords wait.
@@ -94,7 +94,7 @@ impl Service {
             .map_err(too_many)?;
         self.require_passwords().await?;
         let made = self.make_account(context, key, account).await;
-        // Who makes an account is not counted: a whole office may do so at once.
+        // Successful registrations are not counted, because a whole office may register at once.
         if let Err(Failure::Refused(refused)) = &made
             && !refused.refusal.is_transient()
         {
@@ -115,8 +115,8 @@ impl Service {
             password,
             invite,
         } = account;
-        // What is no token at all names no invitation: it is asked for all the same, so that a retry is told what the first
-        // try was.
+        // A malformed token matches no invitation. It is proposed anyway, so that a retry gets the same reply as the first
+        // attempt.
         let invite = invite.map(|text| {
             let token = SecretToken::parse(&crate::text::token(&text));
             TokenHash::new(token.map_or([0; 32], |token| token.hash()))
@@ -156,11 +156,11 @@ impl Service {
         })
     }
 
-    /// Refuses an account that the rules would refuse, before its password is hashed: that is work which keeps others from signing
-    /// in. How long it takes tells no more than the answer does.
+    /// Rejects a registration that the rules would refuse before hashing its password, because hashing delays other users'
+    /// sign-ins. The timing reveals no more than the response does.
     ///
     /// # Errors
-    /// What the rules say. A retry is let through, since it is to be told what the first try was.
+    /// Returns the rules' refusal. A retry passes the check, so that it gets the same reply as the first attempt.
     async fn check_registration(
         &self,
         dedup: DedupKey,
@@ -250,7 +250,7 @@ impl Service {
     /// Changes the caller's password and closes the caller's other sessions.
     ///
     /// # Errors
-    /// Fails if the current password is wrong or too many tries failed.
+    /// Fails if the current password is wrong or too many attempts failed.
     pub async fn change_password(
         &self,
         context: &Context,
@@ -284,8 +284,8 @@ impl Service {
             key: key.cloned(),
             fingerprint,
         };
-        // A retry of a change that took effect comes with what is now the old password. That the new one hashes to
-        // what is stored, with the salt that follows from the key, shows that it is such a retry.
+        // A retry of a successful change carries what is now the old password. Such a retry is recognised because the new
+        // password, with the salt derived from the key, hashes to the stored value.
         let is_retry = key.is_some() && hash == credential.password_hash;
         if !is_retry {
             let turn = self.passwords.turn().await?;
@@ -357,12 +357,12 @@ impl Service {
     /// Erases the caller's account: personal data, credential and sessions go, upcoming bookings are cancelled.
     ///
     /// # Errors
-    /// Fails if the sign-in was too long ago, or it could not be decided; [`Failure::After`] where that happened to a later
-    /// step. What a first step left can be finished by an administrator.
+    /// Fails if the sign-in was too long ago or the command could not be decided, with [`Failure::After`] if a later step
+    /// failed. An administrator can finish an incomplete erasure.
     pub async fn erase(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
         let user = caller.user;
         let proposed = match self.require_fresh_sign_in(caller).await {
-            // The first try may have closed the session just now.
+            // The first attempt may have closed the session just now.
             Err(Failure::Unauthenticated) => self.replay_after_sign_out(user, write).await?,
             fresh => {
                 fresh?;
@@ -373,7 +373,7 @@ impl Service {
         self.finish_erasure(&write.context, user, proposed).await
     }
 
-    /// Replays the result of an erasure whose first try closed the caller's session, and finishes it if it broke off.
+    /// Replays the result of an erasure whose first attempt closed the caller's session, and finishes it if it broke off.
     ///
     /// # Errors
     /// [`Failure::Unauthenticated`] where this is no retry of such a call.
@@ -394,7 +394,7 @@ impl Service {
                 Outcome::Erased { more: false, .. } => break,
                 _ => return Err(unexpected()),
             }
-            // The user is gone by now and cannot act any more.
+            // The user is erased by now and can no longer act.
             let command = Command::DeleteUser { user };
             proposed = self
                 .propose(Actor::System, &Write::unkeyed(context), command)
@@ -422,7 +422,7 @@ impl Service {
     }
 }
 
-/// What is stored about a user, but for the bookings.
+/// Collects the data stored about a user, except for the bookings.
 fn identity(view: &ReadView<'_>, user: User) -> Export {
     Export {
         sessions: open_sessions(view, user.id),

@@ -21,7 +21,7 @@ use crate::{
     Caller, Consistency, Failure, Indexed, Service, Write, failure::unexpected, secrets::WithSecret,
 };
 
-/// What every API token starts with, so that people, and scanners of leaked secrets, know one when they see it.
+/// The prefix of every API token, by which people and secret scanners recognise it.
 pub const PREFIX: &str = "mesto_";
 
 /// Separates the secrets of API tokens from other derived secrets.
@@ -33,11 +33,11 @@ const ID_DIGITS: usize = 13;
 pub struct NewApiToken {
     pub name: Name,
     pub scopes: Scopes,
-    /// How long it is good for, in days.
+    /// The validity period, in days.
     pub days: u16,
 }
 
-/// An API token, as its holder has it.
+/// An API token as its holder presents it.
 #[derive(Debug, Clone)]
 pub(crate) struct Presented {
     pub(crate) id: ApiTokenId,
@@ -61,7 +61,7 @@ impl Presented {
 }
 
 impl Service {
-    /// Makes an API token; it is shown this once, and again to who asks again under the same key.
+    /// Creates an API token. It is returned again only to a retry with the same key.
     ///
     /// # Errors
     /// Fails if the caller has as many as there may be.
@@ -145,7 +145,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_token_reads_back_and_nothing_else_does() {
+    fn token_round_trips_and_other_text_is_refused() {
         let presented = Presented {
             id: ApiTokenId::assigned(77, 1),
             secret: SecretToken::from_bytes([9; 32]),

@@ -1,7 +1,7 @@
 //! Authentication: resolves a bearer token (access, API or operator token) to a caller.
 //!
-//! An access token stands for a session, an API token for itself; both for a user whom the state is asked about again with each
-//! request. What an API token is good for is one more bound, never a right: the role decides as it does for a session.
+//! An access token identifies a session, and an API token identifies itself. For both, the user is read from the state on every
+//! request. An API token's scopes only restrict it and never grant a right: the role decides, as for a session.
 
 use mesto_booking::{
     Actor, Instant,
@@ -32,7 +32,7 @@ impl Caller {
     /// The session in which they ask.
     ///
     /// # Errors
-    /// [`Failure::Forbidden`] where they ask with an API token, which stands for no session.
+    /// Returns [`Failure::Forbidden`] if the caller uses an API token, which has no session.
     pub fn session(&self) -> Result<SessionId, Failure> {
         match self.by {
             AuthMethod::Session(session) => Ok(session),
@@ -40,8 +40,7 @@ impl Caller {
         }
     }
 
-    /// Whether the caller's token has this scope; the role is checked separately. `None` stands for an action that needs a
-    /// session.
+    /// Whether the caller's token has this scope; the role is checked separately. `None` means an action that needs a session.
     #[must_use]
     pub fn is_good_for(&self, scope: Option<Scope>) -> bool {
         match self.by {
@@ -113,7 +112,7 @@ impl ReadView<'_> {
 }
 
 impl Service {
-    /// Whose access token, or API token, this is.
+    /// Returns the caller that an access token or API token belongs to.
     ///
     /// # Errors
     /// Fails if the token is not valid, its time is over, or its session is closed.
@@ -158,7 +157,7 @@ impl Service {
             .token_cache
             .verify(token, known, (kid, secret.expose()), now_ms / 1_000)
             .map_err(from_token)?;
-        // Whoever has a key can sign any expiry, so the key itself must end.
+        // Anyone who has a key can sign any expiry, so the key itself must expire.
         let valid_ms = self.retired_key_valid_s().saturating_mul(1_000);
         let is_over = |retired: Instant| retired.plus_ms(valid_ms).as_ms() <= now_ms;
         if key.is_revoked() || key.retired_at.is_some_and(is_over) {
@@ -167,7 +166,7 @@ impl Service {
         Ok((kid, claims))
     }
 
-    /// Who may act as an administrator: an operator's token, or an administrator's access token.
+    /// Authenticates an administrator, by the operator's token or an administrator's access token.
     ///
     /// # Errors
     /// Fails if the token is neither, by a state that must know of every role that was given before the call.
@@ -185,8 +184,8 @@ impl Service {
         now.map(Admin::User).ok_or(Failure::Forbidden)
     }
 
-    /// Who may do what the front desk of some space may: an operator's token, or the token of an administrator or of somebody at
-    /// a front desk. Which space it is about comes later.
+    /// Authenticates staff, by the operator's token or the token of an administrator or front desk user. Access to a particular
+    /// space is checked later.
     ///
     /// # Errors
     /// As [`Self::authenticate_admin`].
@@ -234,8 +233,8 @@ impl Service {
             .ok_or(Failure::Internal("what was just decided is not there"))
     }
 
-    /// Looks for something that a token names by its id. An id carries the index of the log entry that made the thing:
-    /// where this node has not got that far, it catches up before it says that there is none.
+    /// Looks up an item that a token names by id. An id contains the index of the log entry that created the item. If this node
+    /// has not reached that index, it catches up before reporting the item as missing.
     async fn recent<T>(
         &self,
         id: u64,

@@ -1,8 +1,8 @@
 //! Password reset and email verification, by links sent in emails.
 //!
 //! Only the hash of an email's token is proposed. The token itself goes from the node that served the request straight to its
-//! mail queue, and nowhere else. Asking for a new password is answered alike, and proposes alike, whoever has the address, so that
-//! neither the answer nor the time that it takes tells who has an account.
+//! mail queue, and nowhere else. A password reset request gets the same response and makes the same proposal for any address,
+//! so that neither the response nor its timing reveals who has an account.
 
 use std::net::IpAddr;
 
@@ -65,7 +65,7 @@ impl Service {
     /// Sets a new password with the token of a reset email, and closes all sessions.
     ///
     /// # Errors
-    /// Fails if the token is not good (any more) or too many were wrong.
+    /// Fails if the token is invalid or no longer valid, or after too many wrong tokens.
     pub async fn reset_password(
         &self,
         context: &Context,
@@ -129,7 +129,7 @@ impl Service {
     /// Marks an address as verified, with the token of a verification email.
     ///
     /// # Errors
-    /// Fails if the token is not good (any more) or too many were wrong.
+    /// Fails if the token is invalid or no longer valid, or after too many wrong tokens.
     pub async fn verify_email(
         &self,
         address: IpAddr,
@@ -159,7 +159,7 @@ impl Service {
         Ok(proposed?.index)
     }
 
-    /// Counts an email before it is asked for, whoever has the address.
+    /// Counts an email against the rate limits before it is requested, whether or not the address has an account.
     fn count_email(&self, account: &str, address: Option<IpAddr>) -> Result<(), Failure> {
         if self.mail_queue.is_off() {
             return Err(Failure::MailOff);
@@ -181,8 +181,7 @@ impl Service {
         Ok(())
     }
 
-    /// Hands the email over, if the state machine says that there is somebody to write to. Comes back: the index at which it
-    /// said so.
+    /// Queues the email if the state machine names a recipient. Returns the log index of that decision.
     fn write_to(
         &self,
         to: &Email,
@@ -212,7 +211,7 @@ impl Service {
             brand: self.brand(),
         };
         if self.mail_queue.push(email).is_err() {
-            // There was room a moment ago. The answer must not tell strangers that there is an account; they ask again.
+            // The queue had room a moment ago. An error would reveal that the account exists, so the user has to ask again.
             tracing::warn!("dropped an email: the mail queue is full");
         }
         Ok(index)
@@ -227,7 +226,7 @@ impl Service {
     }
 }
 
-/// The hash of a token as it was sent; what is none has the hash of none.
+/// Returns the hash of a submitted token. Malformed input gets a hash that matches no token.
 fn parsed(text: &str) -> TokenHash {
     let token = SecretToken::parse(&crate::text::token(text));
     TokenHash::new(token.map_or([0; 32], |token| token.hash()))

@@ -30,16 +30,16 @@ pub enum RequestedRole {
 /// An invitation to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewInvite {
-    /// Who may use it; `None` for whoever has it.
+    /// The only email address that may use the invitation; `None` if any holder may use it.
     pub email: Option<Email>,
-    /// What the new account may do.
+    /// The role of the new account.
     pub role: RequestedRole,
-    /// How long it is good for, in days.
+    /// The validity period, in days.
     pub days: u16,
 }
 
 impl Service {
-    /// Makes an invitation; the token is shown this once, and again to who asks again under the same key.
+    /// Creates an invitation. Its token is returned again only to a retry with the same key.
     ///
     /// # Errors
     /// Fails if the space of a front desk is not known or there are too many invitations.

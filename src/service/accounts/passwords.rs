@@ -1,12 +1,12 @@
 //! Password hashing: Argon2id on a bounded pool, before anything is proposed.
 //!
-//! Hashing is slow on purpose, so it is what a flood of sign-ins would exhaust first. Three bounds keep the node alive:
-//! as many hashes at once as there are cores, a bounded number of requests that wait for their turn, and a bounded
-//! wait. Whoever finds the queue full is told at once to come back later.
+//! Hashing is slow on purpose, so it is what a flood of sign-ins would exhaust first. Three bounds keep the node alive: as many
+//! hashes at once as there are cores, a bounded number of requests that wait for their turn, and a bounded wait. A request that
+//! finds the queue full is refused immediately, and may be retried later.
 //!
-//! A sign-in for an account that does not exist costs the same as one with a wrong password: it is checked against a
-//! hash that no password matches. A turn is taken first and the look at the count of failed attempts comes after it, so
-//! that a burst of guesses cannot slip past the count by being in flight together.
+//! A sign-in for an account that does not exist costs the same as one with a wrong password: it is checked against a hash that
+//! no password matches. The count of failed attempts is checked only after a turn is acquired, so that a burst of guesses
+//! cannot slip past the count by being in flight together.
 //!
 //! Keyboards send accented letters composed or decomposed, and format 6 hashes the bytes as they were sent. So each Unicode form of
 //! a password is tried, in one turn. Their number depends on the typed password alone, and says nothing about the account.
@@ -38,7 +38,7 @@ use crate::{
 #[derive(Clone)]
 pub struct Password(String);
 
-/// What is wrong with a password.
+/// The reason why a password's length is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 pub enum PasswordShape {
     /// Fewer than [`PASSWORD_CHARS_MIN`] characters.
@@ -62,7 +62,7 @@ impl Password {
     /// A password to be checked: of any length that a password may have or not have, but bounded.
     ///
     /// # Errors
-    /// Refuses what is longer than any password can be.
+    /// Fails if the text exceeds the maximum password length.
     pub fn claimed(text: String) -> Result<Self, PasswordShape> {
         if unicode::length(&text) > PASSWORD_CHARS_MAX {
             Err(PasswordShape::TooLong)
@@ -100,7 +100,7 @@ pub struct PasswordCost {
 }
 
 impl PasswordCost {
-    /// What the OWASP password storage cheat sheet recommends for Argon2id: 19 MiB, two passes, one lane.
+    /// The cost that the OWASP password storage cheat sheet recommends for Argon2id: 19 MiB, two passes, one lane.
     pub const RECOMMENDED: Self = Self {
         memory_kib: 19_456,
         passes: 2,
@@ -114,7 +114,7 @@ impl PasswordCost {
     };
 }
 
-/// No turn could be had: the queue is full, or the wait was too long.
+/// No turn was available: the queue is full, or the wait timed out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 #[error("too many passwords wait to be hashed")]
 pub struct Busy;
@@ -149,7 +149,7 @@ impl Passwords {
         } else {
             limits.password_hashes
         };
-        // What is hashed here is as random as the salt, so nobody can type it.
+        // The dummy password is as random as the salt, so nobody can type it.
         let dummy_hash = hash(&argon2, &blake3::hash(&salt).as_bytes()[..], salt);
         Self {
             argon2,
@@ -188,9 +188,10 @@ impl Passwords {
         .await
     }
 
-    /// Whether the password is the one that was hashed. Without a hash the answer is no, after the same work.
+    /// Whether the password matches the hash. Without a hash it returns `false`, after the same amount of work.
     ///
-    /// The turn comes back with the answer. Hold it until a failure is counted, or the next guess starts before the count does.
+    /// The turn is returned with the result. Hold it until a failure is counted, or the next guess starts before the count
+    /// does.
     pub async fn verify(
         &self,
         turn: Turn,
@@ -329,7 +330,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_full_queue_refuses_at_once_and_a_long_wait_in_the_end() {
+    async fn full_queue_and_long_wait_are_refused() {
         let limits = Limits {
             password_hashes: 1,
             password_queue: 1,

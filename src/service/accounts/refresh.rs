@@ -1,6 +1,6 @@
 //! Refresh token rotation: exchanges a refresh token for a new pair of tokens.
 //!
-//! A retry gets the session that the first try continued, since the new refresh token is derived from the old one and the
+//! A retry gets the session that the first attempt continued, since the new refresh token is derived from the old one and the
 //! idempotency key.
 
 use hmac::{Hmac, KeyInit, Mac};
@@ -51,7 +51,7 @@ impl Service {
             ttl_ms,
         };
         let fingerprint = Fingerprint::of(&[b"POST /sessions/refresh", &old.hash()]);
-        // Anybody can make tokens up: what no session knows must not get into the log.
+        // Anyone can invent tokens, so a token that belongs to no session must not reach the log.
         let first = match (self.knows_refresh_token(old.refresh_hash()).await?, key) {
             (true, _) => None,
             (false, None) => return Err(unknown()),
@@ -95,17 +95,17 @@ impl Service {
     }
 }
 
-/// Refresh tokens. The first half is the same for all tokens of a session, and so is the first half of their hashes: one that was
-/// exchanged is known by it, however long ago that was. The second half is each token's own.
+/// Refresh tokens. All tokens of a session share their first half, and so do their hashes. This identifies an exchanged token,
+/// however old it is. The second half is unique to each token.
 impl SecretToken {
-    /// The token that takes this one's place, with this half of its own.
+    /// Returns the token that replaces this one, with `own` as its new half.
     fn renewed(&self, own: [u8; 16]) -> Self {
         let mut bytes = *self.expose();
         bytes[16..].copy_from_slice(&own);
         Self::from_bytes(bytes)
     }
 
-    /// The token that takes this one's place when a client asks under a key: only who has this token can compute it.
+    /// Returns the replacement token for a request with an idempotency key. Only a holder of this token can compute it.
     fn successor(&self, key: &str) -> Self {
         let mut mac: Hmac<Sha256> =
             Hmac::new_from_slice(self.expose()).expect("HMAC takes a key of any length");
@@ -114,7 +114,7 @@ impl SecretToken {
         self.renewed(first_half(&mac.finalize().into_bytes()))
     }
 
-    /// What the state keeps of a refresh token.
+    /// Returns the hash of a refresh token that the state stores.
     pub(super) fn refresh_hash(&self) -> TokenHash {
         let lineage = Sha256::new()
             .chain_update(b"mesto refresh token's lineage\0")

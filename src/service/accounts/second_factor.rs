@@ -1,8 +1,8 @@
 //! Two-factor authentication (2FA): time-based one-time codes (TOTP, RFC 6238, on HOTP, RFC 4226) and recovery codes.
 //!
-//! Six digits, thirty seconds, HMAC-SHA-1: what every authenticator app does without being told. The code of the step before
-//! and of the one after are taken too, since phones' clocks differ. A step is found here and decided in the state machine,
-//! which takes none twice.
+//! Codes have six digits, a thirty-second step and HMAC-SHA-1, the defaults of every authenticator app. The codes of the
+//! previous and the next step are also accepted, because phones' clocks differ. This module finds the step, and the state
+//! machine ensures that no step is accepted twice.
 //!
 //! The algorithm is a page of text over `hmac`, which is here for other reasons, and `sha1` of the same authors; a package of
 //! its own would bring that, its own base 32 and its own idea of a clock.
@@ -110,7 +110,7 @@ impl Service {
         Ok(me.value.email)
     }
 
-    /// The caller's second factor as it was told when it was set up, as long as no code has shown that an app has it.
+    /// Returns the setup details of the caller's second factor, as long as no code has confirmed it.
     ///
     /// # Errors
     /// Fails if the sign-in was too long ago to set one up.
@@ -129,7 +129,7 @@ impl Service {
             .map(|secret| NewFactor::new(email.as_ref(), secret.expose())))
     }
 
-    /// Turns a second factor on; answers the recovery codes, this once, and again to who asks again under the same key.
+    /// Turns a second factor on and returns the recovery codes. They are returned again only to a retry with the same key.
     ///
     /// # Errors
     /// Fails if the code is wrong or there is nothing to confirm.
@@ -180,7 +180,7 @@ impl Service {
     /// Turns the caller's second factor off.
     ///
     /// # Errors
-    /// Fails if there is none or the sign-in was too long ago.
+    /// Fails if the caller has no second factor or the sign-in was too long ago.
     pub async fn remove_second_factor(
         &self,
         caller: &Caller,
@@ -195,7 +195,7 @@ impl Service {
         Ok(proposed.await?.index)
     }
 
-    /// Which of these accounts have a second factor that is asked for.
+    /// Returns those of the accounts that have an active second factor.
     pub async fn with_second_factor(
         &self,
         admin: &Admin,
@@ -215,7 +215,7 @@ impl Service {
     /// Turns off the second factor of a user, by id or email, who has lost the phone and the codes.
     ///
     /// # Errors
-    /// Fails if there is no such user or none to turn off.
+    /// Fails if the user does not exist or has no second factor.
     pub async fn remove_second_factor_of(
         &self,
         admin: &Admin,
@@ -250,7 +250,7 @@ fn is_wrong_code(failure: Option<&Failure>) -> bool {
     }
 }
 
-/// What a code proves that was shown at a sign-in, of either kind.
+/// Returns the proof for an authenticator code or a recovery code entered at sign-in.
 pub(crate) fn prove(
     factor: &SecondFactor,
     secret: &TotpSecret,
@@ -298,7 +298,7 @@ fn totp(secret: &TotpSecret, step: u64) -> String {
     format!("{:06}", number % 1_000_000)
 }
 
-/// Without the hyphens, in capitals; `None` for what cannot be a recovery code.
+/// Normalises a recovery code to capitals without hyphens. Returns `None` if the text cannot be a recovery code.
 fn plain_recovery_code(code: &str) -> Option<String> {
     let plain = crate::text::code(code).to_ascii_uppercase();
     let good =
@@ -360,7 +360,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_codes_are_those_of_rfc_6238() {
+    fn codes_match_rfc_6238() {
         let secret = TotpSecret::new(*b"12345678901234567890");
         // Appendix B has eight digits; the last six of them are the code of six.
         for (second, code) in [
@@ -376,7 +376,7 @@ mod tests {
     }
 
     #[test]
-    fn base_32_is_that_of_rfc_4648() {
+    fn base_32_matches_rfc_4648() {
         assert_eq!(base32(b"fooba"), "MZXW6YTB");
         assert_eq!(
             base32(b"12345678901234567890"),
@@ -401,7 +401,7 @@ mod tests {
     }
 
     #[test]
-    fn the_neighbouring_steps_are_taken_and_no_others() {
+    fn only_neighbouring_steps_are_accepted() {
         let factor = factor();
         let step = 1_234_567_890 / 30;
         let at = |step: u64| prove(&factor, "005924", step * STEP_MS);

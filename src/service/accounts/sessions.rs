@@ -75,7 +75,7 @@ impl Service {
         Ok(self.propose(caller.actor(), write, command).await?.index)
     }
 
-    /// Replays the result of a sign-out whose first try closed the caller's session.
+    /// Replays the result of a sign-out whose first attempt closed the caller's session.
     ///
     /// # Errors
     /// [`Failure::Unauthenticated`] where this is no retry of such a call.

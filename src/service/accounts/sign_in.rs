@@ -32,7 +32,7 @@ pub struct SignInRequest {
     pub password: Password,
     /// A code of the second factor, of either kind.
     pub code: Option<String>,
-    /// What the client calls itself.
+    /// The name that the client gives itself.
     pub label: Option<ClientLabel>,
 }
 
@@ -44,7 +44,7 @@ struct StoredAccount {
     now_ms: u64,
 }
 
-/// A session that a try has opened, this one or an earlier one.
+/// A session that this attempt or an earlier one opened.
 struct Opened {
     session: SessionId,
     token: SecretToken,
@@ -84,12 +84,12 @@ impl SignInRequest {
 }
 
 impl Service {
-    /// Opens a session for whoever knows the password, and the second factor where there is one. Again under the same key it
-    /// answers with that session, as long as it stands as it was opened: a code is good once, but an answer may be lost.
+    /// Opens a session, given the password and any second factor. A retry with the same key returns that session while it is
+    /// unchanged, because a code is valid only once but a response may be lost.
     ///
     /// # Errors
-    /// [`Failure::BadCredentials`] whether email or password is wrong; the second factor is missing or wrong; too many failed
-    /// tries; too many passwords wait.
+    /// Returns [`Failure::BadCredentials`] for a wrong email or password alike. Also fails if the second factor is missing or
+    /// wrong, after too many failed attempts, or if the hashing queue is full.
     pub async fn sign_in(
         &self,
         context: &Context,
@@ -155,8 +155,8 @@ impl Service {
         let opened = self.try_to_open(known, label.clone(), code, request);
         let mut opened = opened.await?;
         if opened.again && request.key.is_some() && !self.is_unchanged(&opened).await? {
-            // It was continued or closed since, so this is somebody who signs in again. Nobody has used the key that this node
-            // draws now, so a third try is never needed.
+            // The session has been refreshed or closed, so this is a new sign-in. The key that this node generates now is
+            // unused, so a third attempt is never needed.
             let fresh = SecretRequest {
                 dedup: self.node_key(),
                 key: None,
@@ -260,7 +260,7 @@ impl RateLimitKeys {
 }
 
 impl StoredAccount {
-    /// What the code of the second factor proves; nothing where none is asked for.
+    /// Returns the proof for a second-factor code, or `None` if no second factor is required.
     fn prove(&self, service: &Service, code: Option<&str>) -> Result<Option<FactorProof>, Failure> {
         let Some(factor) = &self.factor else {
             return Ok(None);

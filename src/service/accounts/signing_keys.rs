@@ -33,7 +33,7 @@ impl Service {
             .saturating_add(RETIRED_KEY_MARGIN_S)
     }
 
-    /// The key that signs now. To be had before a session is opened or continued, since it can take long or fail.
+    /// Returns the current signing key. Call it before opening or refreshing a session, because it can be slow or fail.
     pub(crate) async fn newest_key(&self, context: &Context) -> Result<Signer, Failure> {
         // A node that is behind would sign with a key that has been revoked.
         if self.replica.format() >= data_key::FORMAT {

@@ -1,4 +1,4 @@
-//! Taking an account over from whoever registered its address: revokes every way in that a new password leaves.
+//! Account takeover: revokes the registrant's remaining access that a new password does not end.
 
 use mesto_booking::{Actor, Command, Refusal, accounts::access::AccessCommand, query};
 

@@ -33,10 +33,10 @@ use crate::{
 
 const ISSUER: &str = "mesto";
 
-/// What an access token says.
+/// The claims of an access token.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Claims {
-    /// Who issued it; always the same.
+    /// The issuer, which is constant.
     pub iss: String,
     /// The user's id.
     pub sub: String,
@@ -87,7 +87,7 @@ pub fn sign(claims: &Claims, kid: &str, secret: &[u8]) -> Result<String, TokenEr
 /// The id of the key that a token says it was signed with. Nothing of the token is proved yet.
 ///
 /// # Errors
-/// Refuses what is no token, is over-long, or names another algorithm.
+/// Fails if the input is not a token, is too long, or names another algorithm.
 pub fn key_id(token: &str) -> Result<String, TokenError> {
     if token.len() > TOKEN_BYTES {
         return Err(TokenError::Invalid);
@@ -133,7 +133,7 @@ pub struct VerifiedToken {
 }
 
 impl TokenCache {
-    /// Room for this many; beyond that, those that are shown least are forgotten.
+    /// Creates a cache for `capacity` tokens, which evicts the least used ones.
     #[must_use]
     pub fn new(capacity: usize) -> Self {
         Self(Cache::new(capacity))
@@ -144,7 +144,8 @@ impl TokenCache {
         self.0.get(token)
     }
 
-    /// The claims of a token that names this key, as [`verify`] finds them; `known` is what [`Self::get`] said of it.
+    /// Returns the claims of a token that names this key, as [`verify`] would. `known` is the result of [`Self::get`] for the
+    /// token.
     pub fn verify(
         &self,
         token: &str,
@@ -176,8 +177,7 @@ impl VerifiedToken {
     }
 }
 
-/// Thirty-two bytes that open something for whoever holds them: a session to be refreshed, an invitation, what an email
-/// brings. `Debug` redacts it.
+/// A 32-byte bearer secret: a refresh token, an invitation or an email's token. `Debug` redacts it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct SecretToken([u8; 32]);
 
@@ -193,7 +193,7 @@ impl SecretToken {
         Self(bytes)
     }
 
-    /// Parses what [`SecretToken::reveal`] gave.
+    /// Parses the output of [`SecretToken::reveal`].
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         if text.len() != 43 {
@@ -213,7 +213,7 @@ impl SecretToken {
         &self.0
     }
 
-    /// What the state keeps.
+    /// Returns the hash that the state stores.
     #[must_use]
     pub fn hash(&self) -> [u8; 32] {
         Sha256::digest(self.0).into()
@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_signed_is_accepted_until_it_expires() {
+    fn signed_token_is_accepted_until_it_expires() {
         let token = token();
         assert_eq!(key_id(&token), Ok("key_1".to_owned()));
         let claims = verify(&token, SECRET, 1_899).expect("still valid");
@@ -313,7 +313,7 @@ mod tests {
         assert_eq!(verify(&token, SECRET, 1_900), Err(TokenError::Expired));
     }
 
-    /// What is remembered of a token makes no other answer than looking at it again.
+    /// A cached token gives the same result as verifying it again.
     #[test]
     fn a_cached_token_still_needs_its_key_and_expires() {
         let (token, known) = (token(), TokenCache::new(10));
@@ -391,7 +391,7 @@ mod tests {
     }
 
     #[test]
-    fn a_refresh_token_is_read_back_and_hides_itself() {
+    fn refresh_token_round_trips_and_is_redacted() {
         let token = SecretToken::random(&SeededEntropy::new(1));
         let text = token.reveal();
         assert_eq!(SecretToken::parse(&text), Some(token.clone()));

@@ -17,7 +17,7 @@ use crate::{
     text::{self, AddressPrefix},
 };
 
-/// What is to be changed about an account, all of it or nothing.
+/// Changes to an account, applied atomically.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UserChange {
     /// The role from now on.
@@ -56,7 +56,8 @@ impl Service {
         .await
     }
 
-    /// Which of these accounts were imported and cannot sign in yet, except administrators, whose links are not shown.
+    /// Returns those of the accounts that were imported and cannot sign in yet, except administrators, whose links are not
+    /// shown.
     pub async fn needing_invitation(
         &self,
         admin: &Admin,
@@ -81,8 +82,8 @@ impl Service {
         indexed.await?.found_or(Failure::NotFound("user"))
     }
 
-    /// Whom somebody is to book for in a space, by id or email. Who manages the space books there for everybody, and so
-    /// learns whether there is such an account.
+    /// Finds the user to book for in a space, by id or email. Staff who manage the space may book there for anyone, so they may
+    /// learn whether the account exists.
     ///
     /// # Errors
     /// Fails if there is no such space or account, or the space is not theirs to manage.
@@ -108,7 +109,7 @@ impl Service {
     /// Changes an account, named by id or email.
     ///
     /// # Errors
-    /// Fails if there is none or it has another version.
+    /// Fails if the user does not exist or has another version.
     pub async fn change_user(
         &self,
         admin: &Admin,
@@ -153,7 +154,7 @@ impl Service {
                 };
                 self.propose(admin.actor(), write, command).await?
             }
-            // The address may have got another holder, or none, since the first try.
+            // The address may have got another holder, or none, since the first attempt.
             Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
         };
         let Outcome::User(value) = proposed.outcome else {
@@ -236,8 +237,8 @@ pub(crate) fn user_named(view: &ReadView<'_>, name: &str) -> Option<User> {
     }
 }
 
-/// Checks that an account may be given something under this name. An address stands for its owner, who need not be the one who
-/// registered it; an id stands for the account, so the giver vouches for it.
+/// Checks that an account may be given something under this name. An address denotes its owner, who need not be the person who
+/// registered it. An id denotes the account, so the giver vouches for it.
 pub(crate) fn check_recipient(view: &ReadView<'_>, name: &str, user: &User) -> Result<(), Failure> {
     if name.trim().parse::<UserId>().is_err() && is_stranger(view.store, user) {
         return Err(Failure::AddressUnproven);

@@ -20,8 +20,9 @@ use crate::{
 };
 
 impl Service {
-    /// Ids and labels of desks near this one, other than `but`, which could be booked: by all rules for whom the question names, and
-    /// without one by all that are not about a person. `None` where there is no such desk, or the question may not be asked.
+    /// Returns the ids and labels of bookable desks near this one, other than `but`. All rules are checked for the user that
+    /// the question names; without a question, only the rules that are not about a person. Returns `None` if the desk does not
+    /// exist or the question is not allowed.
     pub(crate) fn alternatives(
         &self,
         view: &ReadView<'_>,

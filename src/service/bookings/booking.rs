@@ -1,12 +1,11 @@
 //! Single bookings: creating, moving, cancelling and reading.
 //!
-//! What a booking needs of local time is computed here, from the schedule that this node has, and sent along with the
-//! schedule's revision. Where the state machine finds that revision stale, this node catches up to the index at which
-//! it said so, computes again and proposes again under the same key; the state machine does not remember such an
-//! answer, so the second try counts.
+//! The local-time data of a booking is computed here from this node's schedule, and sent with the schedule's revision. If the
+//! state machine finds that revision stale, this node catches up to the index of the refusal, recomputes, and proposes again
+//! under the same key. The state machine does not store that refusal under the key, so the second attempt takes effect.
 //!
-//! A retry under a key may come when the interval cannot be placed any more, because the booking has moved or the
-//! schedule has changed. It still gets the first answer: see `Service::replay_or`.
+//! A retry may arrive when the interval can no longer be placed, because the booking has moved or the schedule has changed. It
+//! still gets the first reply: see `Service::replay_or`.
 
 use std::collections::BTreeSet;
 
@@ -37,7 +36,7 @@ use crate::{
 /// A booking to be made.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct NewBooking {
-    /// For whom, if not for the caller.
+    /// The user to act for, if not the caller.
     pub user: Option<UserId>,
     pub desk: DeskId,
     pub starts_at: Instant,
@@ -53,7 +52,7 @@ pub struct NewInfo {
     pub guest: Option<Guest>,
 }
 
-/// A change of a booking. What is left out stays; a new start without an end keeps the length.
+/// A change of a booking. Omitted fields keep their values; a new start without an end keeps the length.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Move {
     pub booking: BookingId,
@@ -64,7 +63,7 @@ pub struct Move {
     pub expected_version: Option<u32>,
 }
 
-/// Which of a user's bookings.
+/// A selection of a user's bookings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Listing {
     /// Only with this status.
@@ -74,7 +73,7 @@ pub struct Listing {
     pub limit: usize,
 }
 
-/// A booking as it is shown: with what stands on the desk, and its status at a moment.
+/// A booking for display, with the desk's label and the status at a given time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ShownBooking {
     /// The booking, its desk's label and its space's time zone.
@@ -250,7 +249,7 @@ impl Service {
     /// A booking of the caller's, any of its space for a front desk, or any for an administrator.
     ///
     /// # Errors
-    /// Fails if there is none that the caller may know of.
+    /// Fails if the booking does not exist or the caller may not see it.
     pub async fn booking(
         &self,
         caller: &Caller,
@@ -314,8 +313,8 @@ impl Service {
         }
     }
 
-    /// Adds to a refusal whom it is about, and alternative desks where they may help. What this node cannot tell is left out,
-    /// since the answer is a refusal either way.
+    /// Adds the affected user to a refusal, and alternative desks if they may help. Details that this node cannot determine are
+    /// omitted, because the result is a refusal either way.
     async fn with_alternatives(
         &self,
         mut refused: Refused,
@@ -327,7 +326,7 @@ impl Service {
         if !comes_with_alternatives(&refused.refusal) {
             return refused;
         }
-        // Whoever asks twice at once is refused because of a booking that this node may not have yet.
+        // The second of two concurrent requests conflicts with a booking that this node may not have applied yet.
         let reached = self
             .replica
             .wait_applied(refused.index, self.read_deadline());
@@ -368,7 +367,7 @@ impl Service {
             .await
     }
 
-    /// What to show of a booking that was just decided.
+    /// Loads the details of a booking that was just decided.
     pub(crate) async fn show(&self, proposed: Proposed) -> Result<Indexed<ShownBooking>, Failure> {
         let Proposed { index, outcome } = proposed;
         let Outcome::Booking(booking) = outcome else {
@@ -491,8 +490,8 @@ fn place_new(view: &ReadView<'_>, wanted: &NewBooking) -> Placed {
     })
 }
 
-/// Places what a move leaves as it is by the booking that is there, and answers its version. Whoever gets here may know of it:
-/// that was read before.
+/// Fills the omitted fields of a move from the stored booking, and returns the placement and the booking's version. An earlier
+/// read has checked that the caller may see the booking.
 fn place_moved(view: &ReadView<'_>, wanted: &Move) -> Result<(Placement, u32), Failure> {
     let now = query::booking(view.store, wanted.booking).ok_or(Failure::NotFound("booking"))?;
     let desk = wanted.desk.unwrap_or(now.desk);

@@ -20,16 +20,16 @@ use crate::{
     accounts::user_list::user_named, failure::unexpected,
 };
 
-/// Which bookings, in which order, from where on.
+/// The filter, order and cursor of a list of bookings.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BookingList {
-    /// Of this space, by id or slug.
+    /// Only bookings in this space, by id or slug.
     pub space: Option<String>,
     /// In this hall.
     pub hall: Option<HallId>,
-    /// Of this desk.
+    /// Only bookings of this desk.
     pub desk: Option<DeskId>,
-    /// Of this user, by id or email.
+    /// Only bookings of this user, by id or email.
     pub user: Option<String>,
     /// With this status.
     pub status: Option<BookingStatus>,
@@ -46,11 +46,11 @@ pub struct BookingList {
 pub enum Order {
     /// The newest first, the cancelled ones too.
     Newest(Option<BookingId>),
-    /// By start, in one space, those that hold a desk.
+    /// By start, within one space, and only bookings that hold a desk.
     Start(Option<StartCursor>),
 }
 
-/// Where a list of bookings goes on.
+/// The cursor of a list of bookings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Next {
     /// Newest first.
@@ -63,7 +63,7 @@ pub enum Next {
 pub struct Listed {
     /// The booking.
     pub shown: ShownBooking,
-    /// Whose it is, as the account is now.
+    /// The current account of the booking's user.
     pub user: Option<User>,
 }
 
@@ -72,7 +72,7 @@ pub struct Listed {
 pub struct NewBulkCancel {
     /// The space, by id or slug.
     pub space: String,
-    /// Those that overlap this.
+    /// Only bookings that overlap this interval.
     pub interval: Interval,
     /// Only in this hall.
     pub hall: Option<HallId>,
@@ -89,9 +89,9 @@ pub struct NewBulkCancel {
 pub struct BulkCancelled {
     /// How many bookings were cancelled.
     pub cancelled: u32,
-    /// Where to resume, if there is more to cancel.
+    /// The time to resume from, if there is more to cancel.
     pub resume_at: Option<Instant>,
-    /// The space's time zone; UTC where a retry names a space that is not there any more by that name.
+    /// The space's time zone, or UTC if a retry names a space that no longer exists under that name.
     pub time_zone: TimeZoneName,
 }
 
@@ -178,8 +178,7 @@ fn list(view: &ReadView<'_>, wanted: &BookingList) -> Result<(Vec<Listed>, Optio
         None => None,
         Some(name) => match (user_named(view, name), view.caller.map(|by| by.role)) {
             (Some(user), _) => Some(user.id),
-            // Who has an account is not for a front desk to find out: one that is not known has no bookings there, like one
-            // that has none.
+            // A front desk must not learn who has an account, so an unknown user looks like a user without bookings.
             (None, Some(Role::FrontDesk(_))) => Some(UserId::NOBODY),
             (None, _) => return Err(Failure::NotFound("user")),
         },

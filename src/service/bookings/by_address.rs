@@ -1,7 +1,7 @@
 //! Bookings, series, waitlist entries and dry runs for a user who is named by email address.
 //!
 //! Only those who manage the space's bookings learn whether an address has an account. A retried write gets its first response,
-//! even if nobody has the address any more.
+//! even if the address no longer has an account.
 
 use mesto_booking::{
     accounts::{account::Role, unproven::is_stranger},

@@ -1,4 +1,4 @@
-//! Checking in: in the app, or by the code that stands on the desk.
+//! Checking in: in the app, or with the desk's code.
 
 use mesto_booking::{
     Command, Instant, Placement,
@@ -38,7 +38,7 @@ impl Service {
         self.show(proposed).await
     }
 
-    /// Records that somebody has come, whatever the rules say about check-in.
+    /// Records an arrival, regardless of the check-in rules.
     ///
     /// # Errors
     /// Fails if the caller is not staff of the booking's space, or the booking is over or more than a day away.
@@ -58,7 +58,7 @@ impl Service {
     /// books the desk until `ends_at`, or for the shortest time that the rules allow.
     ///
     /// # Errors
-    /// Fails if the code is not the desk's, there is no such booking, or it is not the time.
+    /// Fails if the code is not the desk's, there is no matching booking, or check-in is not open.
     pub async fn check_in_at_desk(
         &self,
         caller: &Caller,

@@ -1,7 +1,7 @@
 //! Dry run of a booking or a move: each rule's verdict on each candidate interval.
 //!
-//! It is a read: every interval is judged for itself, by the one state that is looked at, and nothing is changed or
-//! promised. The time is that of all reads, the later of the replicated time and this node's clock.
+//! A dry run is a read: each interval is judged separately against one view of the state, and nothing is changed or reserved.
+//! As for all reads, the time is the later of the replicated time and this node's clock.
 
 use mesto_booking::{
     Actor, Instant, Interval, Refusal,
@@ -24,33 +24,33 @@ use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, spaces::sc
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DryRunQuery {
-    /// For whom, if not for the caller.
+    /// The user to act for, if not the caller.
     pub user: Option<UserId>,
     /// Whether a new booking would be for a guest of that user.
     pub for_guest: bool,
     /// The booking that would move; `None` asks about a new one.
     pub moving: Option<BookingId>,
-    /// Which desk; where a booking would move and this is left out, the one that it has.
+    /// The desk. For a move, it defaults to the booking's current desk.
     pub desk: Option<DeskId>,
-    /// From when, and until when. An end that is left out is that of the slot, or keeps the length of the booking that
-    /// would move.
+    /// The start and end of each interval. An omitted end is the end of the slot, or keeps the length of the booking that would
+    /// move.
     pub spans: Vec<(Instant, Option<Instant>)>,
 }
 
-/// What the rules say.
+/// The result of a dry run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DryRunResult {
     pub desk: DeskId,
     pub time_zone: TimeZoneName,
-    /// Each interval with what every rule says of it, in order of precedence.
+    /// Each interval with the verdict of every rule, in order of precedence.
     pub intervals: Vec<(Interval, Vec<Finding>)>,
 }
 
 impl Service {
-    /// What each rule says of each interval.
+    /// Returns the verdict of each rule for each interval.
     ///
     /// # Errors
-    /// Fails if the caller may not ask that, there is no such desk, user or booking, or an interval is none.
+    /// Fails if the caller may not ask that, there is no such desk, user or booking, or an interval is invalid.
     pub async fn check(
         &self,
         caller: &Caller,

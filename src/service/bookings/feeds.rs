@@ -31,7 +31,7 @@ use crate::{
 /// Separates the tokens of feeds from other derived secrets.
 const LABEL: &str = "calendar feed";
 
-/// The token of a calendar feed, as its holder has it. `Debug` redacts it.
+/// The token of a calendar feed, as its holder presents it. `Debug` redacts it.
 #[derive(Clone, PartialEq, Eq)]
 pub struct FeedToken([u8; 32]);
 
@@ -44,7 +44,7 @@ pub struct OpenFeed {
 }
 
 impl FeedToken {
-    /// Parses what [`Self::reveal`] gave.
+    /// Parses the output of [`Self::reveal`].
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok()?;
@@ -123,7 +123,7 @@ impl Service {
         indexed.await?.found_or(Failure::Unauthenticated)
     }
 
-    /// Who has a desk when, and when it is blocked.
+    /// Returns the calendar of a desk's bookings and blocks.
     pub async fn feed_of_desk(
         &self,
         admin: &Admin,
@@ -137,7 +137,7 @@ impl Service {
         indexed.await?.found_or(Failure::NotFound("desk"))
     }
 
-    /// What makes an email's id another than that of another cluster's.
+    /// Returns the name that distinguishes this cluster's email ids from another cluster's.
     pub(crate) fn cluster_name(&self) -> String {
         self.replica.cluster().cluster.unwrap_or_default()
     }
@@ -149,7 +149,7 @@ fn uid(id: impl Display, created_at: Instant) -> String {
     format!("{id}.{}@mesto", created_at.as_ms())
 }
 
-/// From which time to which a feed looks.
+/// Returns the interval that a feed covers.
 fn window(now: Instant) -> Interval {
     let from = now.minus_ms(FEED_DAYS_BACK * DAY_MS);
     Interval::new(from, now.plus_ms(FEED_DAYS_AHEAD * DAY_MS))
@@ -255,7 +255,7 @@ fn feed_of_desk(view: &ReadView<'_>, desk: &Desk) -> Calendar {
     }
 }
 
-/// Who sits there, and the title.
+/// Returns the booking's occupant and title.
 fn summary_for_staff(view: &ReadView<'_>, booking: &Booking) -> String {
     let info = query::booking_info(view.store, booking);
     let who = match (info.guest, user_of(view, booking)) {
@@ -269,7 +269,7 @@ fn summary_for_staff(view: &ReadView<'_>, booking: &Booking) -> String {
     }
 }
 
-/// Whose booking it is, for administrators: a name, or an address, or at least an id.
+/// Names a booking's user for administrators: by display name, else by email address, else by id.
 fn user_of(view: &ReadView<'_>, booking: &Booking) -> String {
     let user = query::user(view.store, booking.user);
     let name = user.and_then(|user| {
@@ -284,7 +284,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_feed_that_is_too_long_keeps_what_comes_next() {
+    fn oversized_feed_keeps_the_next_events() {
         let hour = |n: usize| Instant::from_ms(u64::try_from(n).expect("small") * 3_600_000);
         let event = |n: usize| Event {
             uid: n.to_string(),
@@ -313,7 +313,7 @@ mod tests {
     }
 
     #[test]
-    fn a_token_is_read_back_and_hides_itself() {
+    fn token_round_trips_and_is_redacted() {
         let token = FeedToken([7; 32]);
         let text = token.reveal();
         assert_eq!(FeedToken::parse(&text), Some(token.clone()));

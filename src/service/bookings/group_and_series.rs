@@ -20,15 +20,15 @@ use crate::{
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct RequestedPart {
     pub(crate) desk: DeskId,
-    /// When, and in whose local time; `None` where it could not be placed.
+    /// The part's interval and time zone; `None` if it could not be placed.
     pub(crate) when: Option<(Interval, TimeZoneName)>,
-    /// For whom an administrator asks, if not for themselves.
+    /// The user that an administrator acts for, if any.
     pub(crate) for_user: Option<UserId>,
-    /// Whether it is for another than the caller, of whose bookings the caller is told nothing.
+    /// Whether the part is for another user, whose bookings the caller must not see.
     pub(crate) is_anothers: bool,
 }
 
-/// A command that rests on placements, and what it asks for.
+/// A command that depends on placements, and the parts that it requests.
 #[derive(Debug)]
 pub(crate) struct PreparedCommand {
     pub(crate) command: Command,
@@ -38,8 +38,8 @@ pub(crate) struct PreparedCommand {
 
 impl Service {
     /// Prepares a command from this node's schedule and proposes it, with a bounded number of retries if the schedule has
-    /// changed. `build` is told whether the state that it sees is the newest. `name` is what clients call a part; `blank` holds
-    /// the parts as far as the request alone describes them.
+    /// changed. `build` receives whether the state that it sees is the newest. `name` is what clients call a part; `blank`
+    /// holds the parts as far as the request alone describes them.
     pub(crate) async fn propose_parts(
         &self,
         caller: &Caller,
@@ -138,7 +138,8 @@ impl Service {
         desk.is_ok_and(|desk| desk.value.is_some_and(|desk| caller.manages(desk.space)))
     }
 
-    /// Desks to be had instead of one, but for those that are asked for anyway; none where this node cannot tell.
+    /// Returns alternatives to a desk, excluding the desks already requested. The list is empty if this node cannot determine
+    /// any.
     fn alternatives_but(
         &self,
         desk: DeskId,

@@ -1,6 +1,6 @@
 //! Group bookings: several desks for several people, all or none.
 //!
-//! Whom an address belongs to is found out where the booking is decided, so that nobody is missed who has just registered.
+//! Addresses are resolved to users when the booking is decided, so that a user who has just registered is found.
 
 use std::collections::BTreeMap;
 
@@ -38,7 +38,7 @@ pub struct NewGroup {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewSeat {
     pub desk: DeskId,
-    /// Whose it will be, if not the caller's.
+    /// The email address of the seat's user, if that is not the caller.
     pub email: Option<Email>,
 }
 
@@ -55,7 +55,7 @@ impl Service {
     /// Books all seats, or none.
     ///
     /// # Errors
-    /// Everything that stands in the way of any seat, or why it could not be decided.
+    /// Returns the conflicts of all seats, or the reason why the command could not be decided.
     pub async fn book_group(
         &self,
         caller: &Caller,
@@ -88,7 +88,7 @@ impl Service {
     /// A group that the caller made, or any for an administrator.
     ///
     /// # Errors
-    /// Fails if there is none that the caller may know of.
+    /// Fails if the group does not exist or the caller may not see it.
     pub async fn group(
         &self,
         caller: &Caller,
@@ -108,7 +108,8 @@ impl Service {
         indexed.await?.found_or(Failure::NotFound("group"))
     }
 
-    /// Whose the seats of a group are, by the addresses under which its maker named them. Nobody else is told.
+    /// Returns the users of a group's seats, with the addresses by which the organiser named them. The result is empty for any
+    /// other caller.
     pub fn named_in_group(
         &self,
         caller: &Caller,
@@ -182,9 +183,9 @@ fn seat_wanted(seat: &NewSeat) -> RequestedPart {
     }
 }
 
-/// Places each seat by the rules of its own desk's zone. The interval is that of the first desk; where an end is left out, it
-/// is that of its slot. A desk that even the newest state lacks is for the state machine to tell of, with all else that is in
-/// the way.
+/// Places each seat by the rules of its desk's zone. The interval is the first desk's; an omitted end defaults to the end of
+/// that desk's slot. A desk that even the newest state lacks is left for the state machine to report, together with all other
+/// conflicts.
 fn prepare_group(
     view: &ReadView<'_>,
     organiser: UserId,

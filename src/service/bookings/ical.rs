@@ -1,10 +1,9 @@
 //! iCalendar (RFC 5545) output: the part that bookings need.
 //!
 //! It is written here and not taken from a library, because little is needed: events with times in UTC (so no time-zone
-//! component), no recurrences, nothing that is parsed. What must be right is told by the RFC in three sentences: lines
-//! end with CR LF, they are folded before they have more than 75 octets and never within a character, and commas,
-//! semicolons, backslashes and line breaks in a text are escaped. Two parsers of others read what comes out of it:
-//! `scripts/messages-from-outside`.
+//! component), no recurrences, nothing that is parsed. The RFC has three requirements: lines end with CR LF, they are folded
+//! before they have more than 75 octets and never within a character, and commas, semicolons, backslashes and line breaks in a
+//! text are escaped. Two third-party parsers check the output: `scripts/messages-from-outside`.
 
 use std::fmt::Write as _;
 
@@ -18,9 +17,9 @@ const LINE_OCTETS: usize = 75;
 /// A calendar of events.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Calendar {
-    /// What the calendar is called, where programs show it.
+    /// The calendar's name, for programs that show one.
     pub name: String,
-    /// What a program that gets it by mail is to do with it; `None` for what is fetched.
+    /// The action for a program that receives the calendar by email; `None` for a fetched calendar.
     pub method: Option<Method>,
     pub events: Vec<Event>,
 }
@@ -28,32 +27,32 @@ pub struct Calendar {
 /// One event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Event {
-    /// The same for as long as it is the same event, and everywhere another's for another.
+    /// An id that is stable for one event and globally unique.
     pub uid: String,
     /// Grows with each change.
     pub sequence: u32,
     pub changed_at: Instant,
     pub created_at: Instant,
     pub interval: Interval,
-    /// What it is, on one line.
+    /// A one-line summary.
     pub summary: String,
     pub location: String,
     pub description: String,
     pub status: Status,
     /// Whether the person is busy meanwhile, as in a room. At a desk they can still be invited to meetings.
     pub is_busy: bool,
-    /// Who sends it to whom, where it is sent.
+    /// The sender and recipient, if the event is sent by email.
     pub parties: Option<Parties>,
 }
 
-/// Who sends an event to whom, by address.
+/// The email addresses of an event's sender and recipient.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Parties {
     pub organizer: String,
     pub attendee: String,
 }
 
-/// What a program that gets a calendar by mail is to do with it (RFC 5546).
+/// The action for a program that receives a calendar by email (RFC 5546).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Method {
     /// Put the event in, or change it.
@@ -164,7 +163,7 @@ impl Text {
             match character {
                 '\\' | ';' | ',' => escaped.extend(['\\', character]),
                 '\n' => escaped.push_str("\\n"),
-                // No other control character may stand in a text.
+                // A text may contain no other control character.
                 control if control.is_control() => {}
                 other => escaped.push(other),
             }
@@ -241,7 +240,7 @@ mod tests {
         calendar.render()
     }
 
-    /// What a reader makes of the lines: unfolded.
+    /// Unfolds the lines as a calendar reader does.
     fn unfolded(text: &str) -> Vec<String> {
         let lines = text.strip_suffix("\r\n").expect("the last line ends too");
         let lines = lines.replace("\r\n ", "");
@@ -249,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn an_event_says_when_where_and_whether() {
+    fn event_has_time_location_and_status() {
         let lines = unfolded(&render("Desk A-1"));
         for line in [
             "SEQUENCE:2",
@@ -265,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_a_meaning_in_the_format_loses_it_in_a_text() {
+    fn special_characters_are_escaped_in_text() {
         let lines = unfolded(&render("a,b;c\\d\ne\r\u{7}BEGIN:VEVENT"));
         let expected = "SUMMARY:a\\,b\\;c\\\\d\\neBEGIN:VEVENT";
         assert!(lines.iter().any(|it| it == expected), "{lines:?}");

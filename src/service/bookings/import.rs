@@ -25,7 +25,7 @@ use crate::{
 /// One row of an import.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ImportLine {
-    /// For whom: an id or an email.
+    /// The user, by id or email address.
     pub user: String,
     pub desk: DeskId,
     pub starts_at: Instant,
@@ -33,7 +33,7 @@ pub struct ImportLine {
     pub ends_at: Option<Instant>,
 }
 
-/// What became of an import.
+/// The result of an import.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Imported {
     /// How many were booked.
@@ -44,7 +44,7 @@ pub struct Imported {
     pub first_refusals: Vec<(u16, Refusal)>,
 }
 
-/// An interval on the grid, how many slots it covers and when it starts by the local clock, or what is wrong with it.
+/// An interval on the grid with its slot count and local start, or the reason why it is invalid.
 type OnGrid = Result<(Interval, u16, LocalStart), Failure>;
 
 impl Service {
@@ -71,7 +71,7 @@ impl Service {
 fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result<Command, Failure> {
     let space = query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
     let zones = query::zone_rules_of_space(view.store, space.id);
-    // The space as desks have it that are under no zone's rules, and as those of each zone with rules have it.
+    // The space's settings for desks without zone rules, and for each zone that has rules.
     let mut variants: BTreeMap<Option<ZoneId>, Space> = zones
         .iter()
         .map(|(zone, own)| (Some(*zone), space.clone().for_zone(Some(own))))

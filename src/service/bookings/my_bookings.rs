@@ -27,7 +27,7 @@ pub struct BookingWithPlace {
     pub desk: Desk,
     /// How it can be changed, if it is running.
     pub running: Option<Running>,
-    /// Whether it is a seat in somebody else's group that its user can still decline.
+    /// Whether it is a seat in another user's group that its user can still decline.
     pub is_declinable: bool,
 }
 
@@ -37,9 +37,9 @@ pub struct WaitWithPlace {
     pub waiting: Waiting,
     pub space: Space,
     pub hall: Hall,
-    /// The one desk that would do, if it is one.
+    /// The desk, if the entry waits for one specific desk.
     pub desk: Option<Desk>,
-    /// What is held for it.
+    /// The booking that is held for the entry.
     pub held: Option<BookingWithPlace>,
 }
 
@@ -76,7 +76,7 @@ impl Service {
     /// A booking of the caller's, or any for an administrator, with its place.
     ///
     /// # Errors
-    /// Fails if there is none that the caller may know of.
+    /// Fails if the booking does not exist or the caller may not see it.
     pub async fn booking_with_place(
         &self,
         caller: &Caller,
@@ -91,7 +91,7 @@ impl Service {
         })
     }
 
-    /// Whose a booking is, as this node knows the account. It is told to who manages the bookings of its space.
+    /// Returns a booking's user from this node's state, if the caller manages the bookings of its space.
     pub fn whose(&self, caller: &Caller, booking: &Booking) -> Result<Option<User>, Failure> {
         if !caller.manages(booking.space) {
             return Ok(None);
@@ -100,7 +100,8 @@ impl Service {
         Ok(user?.value)
     }
 
-    /// Bookings that were just shown, with their places. Desks are never removed, so this node's state will do.
+    /// Adds the places to bookings that were just shown. A desk that has had a booking is never deleted, so a local read is
+    /// enough.
     pub async fn with_places(
         &self,
         shown: Vec<ShownBooking>,
@@ -113,7 +114,7 @@ impl Service {
         placed?.value.ok_or(MISSING)
     }
 
-    /// What the caller waits for, oldest first, with the places.
+    /// Returns the caller's waitlist entries with their places, oldest first.
     pub async fn waits_with_places(
         &self,
         caller: &Caller,
@@ -158,7 +159,7 @@ impl Service {
         Ok(found.await?.value)
     }
 
-    /// What stands on a desk, as this node knows it.
+    /// Returns a desk's label from this node's state.
     pub async fn desk_label(&self, desk: DeskId) -> Result<Option<String>, Failure> {
         let label = |view: &ReadView<'_>| query::desk(view.store, desk).map(|desk| desk.label);
         Ok(self.read_local(label)?.value.map(String::from))

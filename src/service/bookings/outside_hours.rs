@@ -1,8 +1,8 @@
 //! Counts the bookings that lie outside a space's current opening hours.
 //!
-//! A change of opening hours, closures or the time zone cancels nothing: whoever made it decides what becomes of the bookings
-//! that it leaves on closed days and outside the hours. So they have to be told which there are. That is counted again whenever
-//! it is asked for, from the sheets of the days to come, and no booking is read for it.
+//! A change of opening hours, closures or the time zone cancels nothing. The administrator decides what happens to the bookings
+//! that now fall on closed days or outside the hours, and so needs a list of them. The list is recomputed on each request from
+//! the sheets of the coming days, without reading any booking.
 
 use std::collections::BTreeMap;
 
@@ -22,16 +22,16 @@ use crate::{
     spaces::schedule::Schedule,
 };
 
-/// Bookings that have not started, and stand where the space or their zone is closed.
+/// Bookings that have not started, and lie in a time when the space or their zone is closed.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct OutsideHours {
     /// How many start on which local date, in order.
     pub days: BTreeMap<LocalDate, Day>,
-    /// Whether all that are to come were looked at. A bounded number is.
+    /// Whether all upcoming bookings were examined. The scan is bounded.
     pub complete: bool,
 }
 
-/// Those of one date.
+/// The affected bookings of one date.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Day {
     pub bookings: usize,

@@ -9,7 +9,7 @@ use mesto_booking::{
 
 use crate::{Failure, ReadView, failure::FieldError, spaces::schedule::Schedule};
 
-/// One try to place an interval: either what to propose, or what is wrong already.
+/// The result of one attempt to place an interval: the placement to propose, or an early failure.
 pub(crate) type Placed = Result<Placement, Failure>;
 
 pub(crate) fn place_on(
@@ -59,8 +59,8 @@ pub(crate) fn for_move(
     Ok(placement)
 }
 
-/// The slots of a booking with a new start or end, if those are edges of slots and the space is open in the time that it adds. What
-/// it keeps may lie in a closure, outside the hours or on an earlier grid.
+/// The slots of a booking with a new start or end, if those are edges of slots and the space is open in the time that it adds.
+/// The time that it keeps may lie in a closure, outside the hours or on an earlier grid.
 fn grid_of_change(schedule: &Schedule<'_>, booking: &Booking, new: Interval) -> Option<Grid> {
     let old = booking.interval;
     let own_slot_ms = old.length_ms() / u64::from(booking.slots.max(1));

@@ -2,10 +2,10 @@
 //! falls. The `rrule` library parses and expands the rules; this module limits what they may say.
 //!
 //! Supported: `FREQ=DAILY` and `FREQ=WEEKLY`, `INTERVAL`, `BYDAY` without numbers, `WKST=MO`, and `COUNT` or `UNTIL` as a date
-//! or in UTC. A first date that the weekdays leave out is left out, and `COUNT` counts what is booked.
+//! or in UTC. A first date that matches none of the weekdays is skipped, and `COUNT` counts the booked occurrences.
 //!
-//! The library counts in UTC here, where every date has its midnight. Which moments those dates are in a space is another question,
-//! answered by [`crate::spaces::schedule`] with the time-zone data that everything else goes by.
+//! The library works in UTC here, where every date has a midnight. [`crate::spaces::schedule`] converts those dates to instants
+//! in a space, with the same time-zone data as everything else.
 
 use std::str::FromStr;
 
@@ -27,7 +27,7 @@ const MAX_RULE_BYTES: usize = 200;
 
 const DAY_SECONDS: i64 = 86_400;
 
-/// It is not a rule, or not one of those that are understood.
+/// The text is not a rule, or not a supported one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RuleError {
     /// Zero, or more than [`MAX_INTERVAL`].
@@ -39,7 +39,7 @@ pub enum RuleError {
     /// No rule of iCalendar.
     #[error("a rule is written like FREQ=WEEKLY;BYDAY=MO,WE;UNTIL=20261231")]
     Malformed,
-    /// A rule that says what a series cannot.
+    /// The rule uses a feature that a series does not support.
     #[error(
         "of RRULE, FREQ=DAILY and WEEKLY, INTERVAL, BYDAY without numbers, WKST=MO, and COUNT or UNTIL (a date, or in UTC) are understood"
     )]
@@ -52,15 +52,15 @@ pub enum RuleError {
 /// How a pattern ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ends {
-    /// After so many times.
+    /// After this many occurrences.
     Count(u32),
     /// On this local date at the latest.
     On(LocalDate),
-    /// With what starts at this moment at the latest.
+    /// With the last occurrence that starts at or before this time.
     At(Instant),
 }
 
-/// When something is to repeat, as it was asked for.
+/// A recurrence pattern, as requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pattern {
     frequency: Frequency,
@@ -96,7 +96,7 @@ impl Pattern {
         self.ends
     }
 
-    /// What a series is stored with that has these first and last dates.
+    /// Returns the recurrence to store for a series with these first and last dates.
     #[must_use]
     pub fn between(self, first: LocalDate, last: LocalDate) -> Recurrence {
         let own = match self.frequency {
@@ -164,12 +164,12 @@ impl FromStr for Pattern {
         let mut ends_with_date = false;
         let parts = text.to_ascii_uppercase();
         let parts = parts.split(';').map(|part| match part.split_once('=') {
-            // It takes a date for midnight by the clock of the machine, on which there may be none.
+            // The library reads a date as midnight in the machine's time zone, where that midnight may not exist.
             Some(("UNTIL", date)) if date.len() == 8 => {
                 ends_with_date = true;
                 Ok(format!("{part}T000000Z"))
             }
-            // It takes whatever is before a weekday for a number, and none for zero.
+            // The library parses any text before a weekday as a number, and a missing number as zero.
             Some(("BYDAY" | "BYWEEKDAY", days)) if days.split(',').any(|day| day.len() != 2) => {
                 Err(RuleError::Unsupported)
             }
@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rule_is_no_longer_than_the_document_of_the_api_says() {
+    fn rule_length_is_within_the_documented_limit() {
         let rule = |digits: usize| format!("FREQ=DAILY;COUNT={:0digits$}", 3).parse::<Pattern>();
         assert!(rule(183).is_ok());
         assert_eq!(rule(184).err(), Some(RuleError::TooLong));
@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_series_cannot_say_is_refused() {
+    fn unsupported_rule_is_refused() {
         use RuleError::{Interval, Malformed, Unsupported};
         for (text, error) in [
             ("", Malformed),

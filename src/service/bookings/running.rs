@@ -87,8 +87,8 @@ fn early_end(schedule: &Schedule<'_>, now: Instant) -> Instant {
 
 /// The start and end of a booking that moves to `desk`, whose schedule this is.
 ///
-/// What is left out stays, and a new start without an end keeps the length. A running booking keeps its end instead, and starts at
-/// another desk with the running slot.
+/// Returns the start and end of a moved booking. Omitted values stay, and a new start without an end keeps the length. A
+/// running booking keeps its end instead, and starts at another desk with the running slot.
 pub(super) fn moved_span(
     view: &ReadView<'_>,
     booking: &Booking,

@@ -34,7 +34,7 @@ use crate::{
 /// A series to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewSeries {
-    /// For whom, if not for the caller.
+    /// The user to act for, if not the caller.
     pub user: Option<UserId>,
     pub desk: DeskId,
     /// When the first time starts, if the pattern falls on that date.
@@ -44,7 +44,7 @@ pub struct NewSeries {
     pub pattern: Pattern,
     /// Local dates that are left out.
     pub except: BTreeSet<LocalDate>,
-    /// The field that says where it ends.
+    /// The name of the field that gives the end.
     pub end_field: &'static str,
 }
 
@@ -61,7 +61,7 @@ impl Service {
     /// Books a desk for every time, or none.
     ///
     /// # Errors
-    /// Everything that stands in the way of any time, or why it could not be decided.
+    /// Returns the conflicts of all occurrences, or the reason why the command could not be decided.
     pub async fn book_series(
         &self,
         caller: &Caller,
@@ -103,7 +103,7 @@ impl Service {
     /// A series of the caller's, or any for an administrator.
     ///
     /// # Errors
-    /// Fails if there is none that the caller may know of.
+    /// Fails if the series does not exist or the caller may not see it.
     pub async fn series(
         &self,
         caller: &Caller,

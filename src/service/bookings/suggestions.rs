@@ -60,7 +60,7 @@ impl Service {
     /// Some sets of free desks that are near each other.
     ///
     /// # Errors
-    /// Fails if there is no such space or the interval is none.
+    /// Fails if there is no such space or the interval is invalid.
     pub async fn suggest(
         &self,
         caller: &Caller,
@@ -71,13 +71,13 @@ impl Service {
             free(view, caller.user, wanted)
         });
         let Indexed { value, index } = indexed.await?;
-        // Which of them are near each other is worked out when nothing has to wait for it any more.
+        // Nearby desks are computed after the read, so that the computation blocks nothing else.
         let value = value?.suggest(wanted.seats);
         Ok(Indexed { value, index })
     }
 }
 
-/// What is free of a space.
+/// The free desks of a space in an interval.
 struct Free {
     space: Space,
     interval: Interval,

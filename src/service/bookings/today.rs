@@ -26,7 +26,7 @@ use crate::{
 
 /// The most bookings of a day that are read.
 const BOOKINGS_MAX: usize = 5_000;
-/// No-shows hold no desk, so they are found in the ledger: in at most so many pages of it.
+/// No-shows hold no desk, so they are found in the ledger, in at most this many pages.
 const LEDGER_PAGES_MAX: usize = 100;
 const LEDGER_PAGE: usize = 200;
 

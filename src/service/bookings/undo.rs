@@ -18,7 +18,7 @@ impl Service {
     /// booking with the same title and guest.
     ///
     /// # Errors
-    /// Those of a new booking. Also fails if the booking's guest has been erased.
+    /// Fails as a new booking would, or if the booking's guest has been erased.
     pub async fn restore_booking(
         &self,
         caller: &Caller,

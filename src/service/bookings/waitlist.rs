@@ -1,7 +1,7 @@
 //! The waitlist: joining, leaving, confirming, reading, and re-resolving entries when a schedule changes.
 //!
-//! As with bookings, what an entry needs of local time is computed here and travels with the revision of the schedule by which
-//! it was computed. When that changes, the leader places the entries again.
+//! As with bookings, an entry's local-time data is computed here and sent with the revision of the schedule that was used. When
+//! the schedule changes, the leader places the entries again.
 
 use mesto_booking::{
     Actor, Command, Instant, Interval, Outcome, Placement,
@@ -22,16 +22,16 @@ use crate::{
 };
 use std::collections::BTreeSet;
 
-/// What somebody wants to wait for.
+/// A request to join a waitlist.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewWait {
-    /// For whom, if not for the caller.
+    /// The user to act for, if not the caller.
     pub user: Option<UserId>,
-    /// Which desks would do.
+    /// The acceptable desks.
     pub wanted: WaitTarget,
-    /// Only those that have all of these.
+    /// Only desks with all of these amenities.
     pub features: BTreeSet<Amenity>,
-    /// Which kind, in a zone or hall. Left out, it is the first kind there: desks, then rooms, then parking.
+    /// The kind of desk in a zone or hall. Defaults to the first kind that exists there: desks, then rooms, then parking.
     pub kind: Option<DeskKind>,
     pub starts_at: Instant,
     /// Until when; one slot if left out.
@@ -40,7 +40,7 @@ pub struct NewWait {
     pub hold: bool,
 }
 
-/// Which desks would do.
+/// The acceptable desks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WaitTarget {
     Desk(DeskId),
@@ -51,7 +51,7 @@ pub enum WaitTarget {
 }
 
 impl Service {
-    /// Waits for a desk that is not free. The space need not be named; where it is, it must be that of what is wanted.
+    /// Joins the waitlist for a desk that is not free. The space is optional; if given, it must contain the target.
     ///
     /// # Errors
     /// Fails if a desk is free, the rules say no to the interval or the user.
@@ -93,7 +93,8 @@ impl Service {
         prepared.await?.value
     }
 
-    /// The space that has a zone. A zone stands in its hall's record only, so halls are gone through, one space at a time.
+    /// Finds the space that contains a zone. A zone is stored only in its hall's record, so this scans the halls, one space at
+    /// a time.
     pub(super) async fn space_with_zone(&self, zone: ZoneId) -> Result<SpaceId, Failure> {
         self.ensure_consistency(Consistency::Linearizable).await?;
         let mut after = None;
@@ -113,7 +114,7 @@ impl Service {
         }
     }
 
-    /// What to show of an entry that was just made: its place is the one that it has now.
+    /// Loads a waitlist entry that was just created, with its current position.
     pub(super) async fn show_waiting(
         &self,
         proposed: Proposed,
@@ -133,10 +134,10 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
-    /// Waits no longer; what is held is given back.
+    /// Leaves the waitlist, and frees any held desk.
     ///
     /// # Errors
-    /// Fails if there is no such entry that the caller may know of.
+    /// Fails if the entry does not exist or the caller may not see it.
     pub async fn leave_waitlist(
         &self,
         caller: &Caller,
@@ -148,10 +149,10 @@ impl Service {
         Ok(self.propose(actor, write, command).await?.index)
     }
 
-    /// Takes what is held.
+    /// Confirms a hold.
     ///
     /// # Errors
-    /// Fails if there is no such entry that the caller may know of or nothing is held for it.
+    /// Fails if the entry does not exist, the caller may not see it, or it has no hold.
     pub async fn confirm_hold(
         &self,
         caller: &Caller,
@@ -164,7 +165,7 @@ impl Service {
         self.show(proposed).await
     }
 
-    /// What the caller waits for, oldest first.
+    /// Returns the caller's waitlist entries, oldest first.
     pub async fn waitlist(
         &self,
         caller: &Caller,
@@ -176,10 +177,11 @@ impl Service {
         .await
     }
 
-    /// An entry of the caller's, or any of a space whose bookings are the caller's to manage: of whoever may end it.
+    /// Returns a waitlist entry if the caller may end it: the caller's own, or any in a space whose bookings the caller
+    /// manages.
     ///
     /// # Errors
-    /// Fails if there is none that the caller may know of.
+    /// Fails if the entry does not exist or the caller may not see it.
     pub async fn waiting(
         &self,
         caller: &Caller,
@@ -195,7 +197,7 @@ impl Service {
         indexed.await?.found_or(Failure::NotFound("waitlist entry"))
     }
 
-    /// Re-resolves the waitlist entries that rest on an outdated schedule. The leader calls this periodically.
+    /// Re-resolves the waitlist entries that depend on an outdated schedule. The leader calls this periodically.
     pub async fn resolve_waitlists(&self) {
         for _ in 0..CATCH_UP_TRIES {
             let Some(command) = self.next_resolution() else {
@@ -213,7 +215,7 @@ impl Service {
                     return;
                 }
             };
-            // The next look must see what this one did.
+            // The next read must see this proposal's effect.
             let reached = self.replica.wait_applied(index, self.read_deadline());
             if reached.await.is_err() {
                 return;
@@ -292,7 +294,7 @@ fn command(view: &ReadView<'_>, space: &Space, new: &NewWait) -> Result<Command,
         let stored = stored_amenity(there().flat_map(|desk| &desk.features), wanted);
         stored.unwrap_or(wanted).clone()
     };
-    // Without an end, the entry is for one slot of the first desk that would do.
+    // Without an end, the entry is for one slot of the first matching desk.
     let own = there().find(|desk| desk.kind() == kind);
     let own = own.and_then(|desk| query::zone_rules(view.store, desk));
     let own = own.filter(|own| desk.is_some() || own.own_slot_minutes().is_some());
@@ -316,7 +318,7 @@ fn command(view: &ReadView<'_>, space: &Space, new: &NewWait) -> Result<Command,
     })
 }
 
-/// The hall of what is wanted, which must be of the space.
+/// Finds the hall of the target, which must be in the space.
 fn find(
     view: &ReadView<'_>,
     space: SpaceId,

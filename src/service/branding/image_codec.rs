@@ -26,7 +26,7 @@ use crate::limits::{
     HALL_IMAGE_SIDE_PIXELS, IMAGE_MEGAPIXELS_MAX, IMAGE_SIDE_PIXELS, LOGO_BYTES, LOGO_PIXELS,
 };
 
-/// What a decoder may allocate beside the pixels, for example for a compressed colour profile.
+/// The memory that a decoder may allocate in addition to the pixels, for example for a compressed colour profile.
 const DECODER_BYTES: u64 = 32 << 20;
 const JPEG_QUALITY: u8 = 85;
 

@@ -33,7 +33,7 @@ impl fmt::Debug for Image {
     }
 }
 
-/// What a node needs for images.
+/// A node's image cache and its limit on concurrent conversions.
 pub(crate) struct Images {
     /// An id is a hash of the content, so no entry is ever out of date.
     cache: Mutex<Cache<ImageId, Image, Size>>,
@@ -78,7 +78,7 @@ impl Service {
         indexed.await?.transpose()
     }
 
-    /// Makes an uploaded file the picture of a hall. Returns the hall with it, and what is stored.
+    /// Makes an uploaded file the picture of a hall. Returns the updated hall and the stored image.
     ///
     /// # Errors
     /// Fails if there is no such hall, and at the field `/image` if the file is no image that can be used.
@@ -134,7 +134,7 @@ impl Service {
         Some(image)
     }
 
-    /// Decodes an uploaded file and encodes it anew, off the async threads.
+    /// Decodes an uploaded file and re-encodes it, off the async threads.
     pub(super) async fn convert_image(
         &self,
         owner: ImageOwner,
@@ -143,7 +143,7 @@ impl Service {
         self.require_format(7).await?;
         let permit = Arc::clone(&self.images.conversions).acquire_owned().await;
         let converted = tokio::task::spawn_blocking(move || {
-            // The work goes on when its request is dropped, so the permit must too.
+            // The work continues if its request is dropped, so it must hold the permit.
             let _permit = permit;
             image_codec::convert(owner, &file)
         });

@@ -17,7 +17,7 @@ use self::images::Image;
 use crate::{Admin, Consistency, Failure, Indexed, Service, Viewer, Write};
 
 impl Service {
-    /// The branding as this node has it, for a page. It is one look-up and needs no quorum.
+    /// Returns the branding from this node's state, for a page. It is one lookup and needs no quorum.
     #[must_use]
     pub fn local_branding(&self) -> Branding {
         let read = self.read_local(|view| query::branding(view.store));

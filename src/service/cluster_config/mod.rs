@@ -47,7 +47,8 @@ pub trait Configurator: Send + Sync + 'static {
     /// The value as it is stored, or why the key cannot have it.
     fn parse(&self, key: &str, value: &Value) -> Result<Value, FieldError>;
 
-    /// Checks the configuration that a change would make, and tries the mail server and the archive if the change concerns them.
+    /// Checks the configuration that a change would make, and tests the mail server and the archive if the change concerns
+    /// them.
     fn check<'a>(
         &'a self,
         new: &'a StoredConfig,
@@ -65,7 +66,7 @@ pub trait Configurator: Send + Sync + 'static {
     fn report(&self) -> NodeReport;
 }
 
-/// Where a node has a value from.
+/// The source of a value on a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Source {
@@ -194,7 +195,8 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
-    /// Checks and stores values; all of them or none. It can take ten seconds, because it tries the mail server and the archive.
+    /// Checks and stores values; all of them or none. It can take ten seconds, because it tests the mail server and the
+    /// archive.
     ///
     /// An administrator may change only `[mail]`, and keys that this node's file or environment sets are left out of that change. A
     /// server that an administrator names is under the address guard of webhooks, and does not get a secret that was stored before.
@@ -309,7 +311,7 @@ impl Service {
     async fn check_change(&self, admin: &Admin, mut change: Change) -> Result<Change, Failure> {
         let old = self.read_local(|view| StoredConfig::read(view.store, &self.data_keys));
         let (old, by_admin) = (old?.value, *admin != Admin::Operator);
-        // The operator who names the host answers for its port too, which ends the address guard.
+        // The operator who names the host is responsible for its port too, which lifts the address guard.
         if !by_admin
             && change.values.contains_key("mail.smtp_host")
             && let Some((key, port)) = old.config.values.get_key_value("mail.smtp_port")

@@ -1,7 +1,8 @@
 //! Alerts: a problem that lasts is emailed to the administrators once, and so is its end.
 //!
-//! A lost majority must be told too, so none of this goes through the log. Each problem has a counter that rises by one with each
-//! email, and is odd while the problem is known. Nodes pass their counters to each other in their reports, and keep the highest.
+//! A lost majority must be reported too, so alerts do not go through the log. Each problem has a counter that rises by one with
+//! each email, and is odd while the problem is known. Nodes pass their counters to each other in their reports, and keep the
+//! highest.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -66,7 +67,7 @@ fn parts(key: &str) -> (&str, Option<u64>) {
     (kind, node.parse().ok())
 }
 
-/// A problem must be absent for so long before it counts as over.
+/// Returns how long a problem must be absent before it counts as over.
 #[must_use]
 pub fn settle_time(delay: Duration) -> Duration {
     (delay / 10).clamp(Duration::from_secs(2), Duration::from_secs(60))
@@ -100,8 +101,8 @@ impl Alerts {
         self.merge(&due.counters);
     }
 
-    /// Notes the findings of this moment, and returns what is due. A problem is due after `delay`; a node that is not the first
-    /// to send waits `turn` longer, and hears in that time whether another has.
+    /// Records the current findings, and returns the alerts that are due. A problem is due after `delay`; a node that is not
+    /// the first to send waits `turn` longer, and hears in that time whether another has.
     pub fn observe(
         &mut self,
         findings: &[Finding],

@@ -31,7 +31,7 @@ pub struct NodeReport {
     pub alerts: BTreeMap<String, u32>,
 }
 
-/// Where a node's own settings send an email.
+/// The route of an email under a node's own settings.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum MailRoute {

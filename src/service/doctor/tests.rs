@@ -93,7 +93,7 @@ fn the_node_that_differs_is_named_with_its_keys() {
     assert_eq!(found(&view(&[]), vec![usual.clone(), other, usual]), []);
 }
 
-/// Watches for so many seconds, sends what is due, and returns the emails as `(began, ended)`.
+/// Observes for the given number of seconds, sends the due alerts, and returns the emails as `(began, ended)`.
 async fn watch(
     alerts: &mut Alerts,
     (findings, down): (&[Finding], &[u64]),
@@ -111,7 +111,7 @@ async fn watch(
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_problem_is_told_once_after_the_delay_and_so_is_its_end() {
+async fn problem_and_its_end_are_each_alerted_once_after_the_delay() {
     let mut alerts = Alerts::new(BTreeMap::new());
     let findings = [
         Finding::new("backup", Some(1), ""),

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-/// Who reads a CSV file.
+/// The CSV dialect, which depends on the program that reads the file.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum Dialect {
     /// A program: these bytes are released.
@@ -170,7 +170,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fields_are_quoted_where_they_must_be_and_formulas_are_none() {
+    fn fields_are_quoted_as_needed_and_formulas_are_escaped() {
         let mut csv = Csv::default();
         csv.head(&["a", "b"], &["c"]);
         csv.text("A-1");

@@ -17,7 +17,7 @@ pub const MAX_EXPORTED_ROWS: u32 = 1_000_000;
 /// How many files a node writes at a time. Each is held in memory until it is sent.
 pub(crate) const CONCURRENT_EXPORTS: usize = 2;
 
-/// What is exported.
+/// The kind of records to export.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Subject {
     Members,
@@ -54,7 +54,7 @@ pub enum Format {
     Xlsx,
 }
 
-/// Which rows are exported. Each subject uses the parts that fit it.
+/// The rows to export. Each subject uses the parts that fit it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Selection {
     /// The id or slug of a space; all spaces if `None`. Not for members.

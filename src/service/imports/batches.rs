@@ -38,7 +38,7 @@ pub(super) trait Resolver: Send + 'static {
         1
     }
 
-    /// Divides a record that stands for several rows of a batch.
+    /// Divides a record that represents several rows of a batch.
     fn split(
         &mut self,
         _service: &Service,
@@ -48,7 +48,7 @@ pub(super) trait Resolver: Send + 'static {
         Ok(vec![Part::whole(number, record)])
     }
 
-    /// Finds what a record names. A record may be resolved again after [`Self::reload`].
+    /// Resolves the names in a record. A record may be resolved again after [`Self::reload`].
     fn resolve(
         &mut self,
         service: &Service,
@@ -85,7 +85,7 @@ impl Part {
 }
 
 pub(super) enum Unresolved {
-    /// The row is refused, and the import goes on.
+    /// The row is refused, and the import continues.
     Row(RowError),
     Failed(Failure),
 }
@@ -292,7 +292,7 @@ impl Job<'_> {
                         && tries < SCHEDULE_RETRIES =>
                 {
                     tries += 1;
-                    // If this node is still behind, the next try is stale too.
+                    // If this node is still behind, the next attempt is stale too.
                     let _ = self
                         .service
                         .replica

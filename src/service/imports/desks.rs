@@ -27,7 +27,7 @@ use crate::{
     Failure, Indexed, Service, failure::unexpected, spaces::layout::preflight::hall_too_large, text,
 };
 
-/// So many desks with the longest amenities fit into one command, beside their hall.
+/// This many desks with the longest amenities fit into one command, together with their hall.
 const DESKS_PER_COMMAND: usize = 50;
 /// The size of a new hall before it grows, as in the floor plan editor.
 const NEW_PLAN: (u16, u16) = (1_200, 800);
@@ -379,7 +379,7 @@ impl Floor {
     }
 }
 
-/// Sets what a row says about a desk, except its zone.
+/// Copies a row's attributes to a desk, except its zone.
 fn fill(draft: &mut FloorDesk, row: &DeskRow, stored: Option<&Desk>) -> Result<(), RowError> {
     let spec = DeskSpec {
         kind: Added(row.kind),

@@ -20,7 +20,7 @@ use crate::{
     mail::PASSWORD_RESET_PATH,
 };
 
-/// A link that is handed out is valid for at least so many days, as the email says.
+/// The minimum number of days for which an issued link is valid, as the email states.
 pub const INVITATION_DAYS: u16 = 14;
 
 impl Service {
@@ -35,7 +35,7 @@ impl Service {
     ///
     /// # Errors
     /// Refuses with `invite_invalid` if the member does not [need an invitation](mesto_booking::imports::needs_invitation).
-    /// Refuses an administrator's link: whoever copied it would keep that role after losing their own.
+    /// Refuses an administrator's link: the person who copied it would keep that role after losing their own.
     pub async fn invitation_link(
         &self,
         admin: &Admin,

@@ -1,10 +1,10 @@
-//! Automatic layout: places desks that have no position in rows, beside what is on a floor plan already.
+//! Automatic layout: places desks that have no position in rows, beside the existing contents of a floor plan.
 
 use mesto_booking::spaces::layout::{DeskKind, MAX_PLAN_SIDE, Plan, Point, Size};
 
 /// The free space around a desk, in plan units.
 const GAP: i32 = 40;
-/// What a chair adds behind a desk.
+/// The depth that a chair adds behind a desk.
 const CHAIR: i32 = 50;
 const SIDE_MAX: i32 = MAX_PLAN_SIDE as i32;
 
@@ -18,7 +18,7 @@ pub(super) struct Area {
 }
 
 impl Area {
-    /// What a desk covers with its chair, as the pages draw it.
+    /// Returns the bounds of a desk with its chair, as the pages draw it.
     pub(super) fn of_desk(at: Point, kind: DeskKind, size: Option<Size>, degrees: u16) -> Self {
         let size = size.unwrap_or(kind.usual_size());
         let (side, front) = (i32::from(size.width) / 2, i32::from(size.height) / 2);

@@ -52,7 +52,7 @@ struct Members {
     plans: Index<MembershipPlanId>,
     only_space: Option<SpaceId>,
     first_rows: HashMap<Email, u32>,
-    /// Those who can sign in and whom no row has demoted; read on first use.
+    /// The administrators who can sign in and whom no row has demoted; read on first use.
     administrators: Option<BTreeSet<UserId>>,
 }
 

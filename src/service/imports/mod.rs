@@ -42,7 +42,7 @@ use crate::{
 /// The format that has batches, and accounts without a password.
 const FORMAT: u32 = 7;
 
-/// What an administrator asks for, beside the file.
+/// The parameters of an import, apart from the file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Import {
     pub kind: Kind,
@@ -97,7 +97,7 @@ impl Default for Imports {
     }
 }
 
-/// The right to run an import. Blocking work holds a clone, because it goes on when its request is dropped.
+/// The right to run an import. Blocking work holds a clone, because it continues when its request is dropped.
 #[derive(Clone)]
 struct Turn(Arc<Running>);
 

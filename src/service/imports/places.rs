@@ -25,7 +25,7 @@ use crate::{
     text::fold,
 };
 
-/// What stands between the names in a location such as `Main/D-1`.
+/// The separators between the names in a location such as `Main/D-1`.
 const JOINERS: [&str; 11] = ["/", ",", ";", ":", ">", "|", "\\", "·", " - ", " – ", "("];
 /// A location is split at no more than this many places.
 const MAX_JOINTS: usize = 6;
@@ -34,7 +34,7 @@ const MAX_JOINTS: usize = 6;
 pub(super) struct Places {
     pub(super) space: Space,
     time_zone: TimeZone,
-    /// The space as each zone with rules of its own has it.
+    /// The space's settings as seen by each zone that has its own rules.
     zones: BTreeMap<ZoneId, Space>,
     halls: Index<HallId>,
     desks: Index<Place>,
@@ -251,7 +251,7 @@ impl Places {
                 let shown = || local.strftime("%Y-%m-%d %H:%M");
                 match found.offset() {
                     AmbiguousOffset::Unambiguous { .. } => {}
-                    // Where the clocks change at midnight, the day still has one beginning.
+                    // If the clocks change at midnight, the day still has one beginning.
                     _ if local == local.start_of_day() => {}
                     AmbiguousOffset::Gap { .. } => {
                         let why = format!("{} does not exist: the clocks go forward", shown());

@@ -70,7 +70,7 @@ impl RowError {
         Self::new(field, error.code, error.detail)
     }
 
-    /// Names the date, if the row stands for several bookings.
+    /// Names the date, if the row represents several bookings.
     pub(super) fn on(mut self, date: Option<LocalDate>) -> Self {
         if let Some(date) = date {
             self.detail = format!("{date}: {}", self.detail);

@@ -21,7 +21,7 @@ pub struct Brand {
 }
 
 impl Service {
-    /// As this node has it. An email is better sent without branding than not at all.
+    /// Returns the branding from this node's state. An email is better sent without branding than not at all.
     pub(crate) fn brand(&self) -> Brand {
         let read = self.read_local(|view| {
             let branding = query::branding(view.store);

@@ -30,7 +30,7 @@ use crate::{
 /// How many ledger records are read at a time to go through one log entry. Most have one or two.
 const ENTRY_PAGE: usize = 8;
 
-/// Where emails say that they come from.
+/// The origin that emails state.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Origin {
     /// The sender's address.
@@ -320,7 +320,7 @@ fn due_email(
             is_for_guest: about.is_for_guest,
             is_guest_uninformed: about.is_guest_uninformed,
             organiser: about.organiser,
-            // Whoever registers somebody else's address does not get to write to them.
+            // A person who registers another's address must not be able to send them text through the name.
             name: user
                 .display_name
                 .filter(|_| is_verified)
@@ -366,13 +366,13 @@ fn due_email(
 /// The booking or waitlist entry that an email is about.
 struct About {
     space: SpaceId,
-    /// The label of a desk, or what else was waited for.
+    /// The label of a desk, or the name of the place that was waited for.
     place: String,
     kind: DeskKind,
     hall: String,
     interval: Interval,
     check_in_by: Option<Instant>,
-    /// What an administrator said who cancelled it.
+    /// The notice from the administrator who cancelled the booking.
     notice: Option<String>,
     title: Option<String>,
     /// The name of the guest.
@@ -444,7 +444,8 @@ fn about_booking(
     })
 }
 
-/// Who gave a seat of a group to a colleague. An unverified organiser's name is left out if it could advertise anything.
+/// Returns the organiser who booked a group's seat for a colleague. An unverified organiser's name is left out if it could
+/// advertise anything.
 fn organiser_of(view: &ReadView<'_>, booking: &Booking) -> Option<String> {
     let (group, _) = query::group(view.store, booking.group?)?;
     let user = query::user(view.store, group.organiser).filter(|it| it.id != booking.user)?;

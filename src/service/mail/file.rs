@@ -18,7 +18,7 @@ use parking_lot::Mutex;
 
 use super::{Email, SendError, Sender, Transport, mime};
 
-/// Which emails a folder holds.
+/// The kind of emails that a folder holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FolderKind {
     /// People and scripts pick these up: the files are plain text and synced, and their names sort by time.

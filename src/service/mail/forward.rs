@@ -1,4 +1,4 @@
-//! Forwarding of emails with a token, from a node without a mail server to the queue of one that has it.
+//! Forwarding of emails with a token, from a node without a mail server to the queue of one that has one.
 
 use mesto_booking::{accounts::token::Purpose, settings::Language, text};
 

@@ -1,4 +1,4 @@
-//! Outage detection: tells a mail server that takes no email from one that refuses only some recipients.
+//! Outage detection: distinguishes a mail server that accepts no email from one that refuses only some recipients.
 //!
 //! An inconclusive failure is the recipient's own once the server has accepted another email between two such failures. Until then
 //! it may be an outage. While that is open, retries go one at a time, as probes, and use up no attempts. The verdict never decides
@@ -14,13 +14,13 @@ use tokio::time::Instant;
 
 use super::SendError;
 
-/// So many inconclusive failures in a row are an outage.
+/// This many consecutive inconclusive failures are an outage.
 const OUTAGE_FAILURES: usize = 3;
 /// If they are all of one email, only when no other was accepted for this long.
 const RECENT: Duration = Duration::from_secs(3_600);
-/// So many recipients that fail in a row are an outage, even if each has failed before.
+/// This many consecutive failing recipients are an outage, even if each has failed before.
 const OUTAGE_RECIPIENTS: usize = 10;
-/// A recipient who fails again after so many separate successes is at fault, whatever the reply blames.
+/// A recipient who fails again after this many separate successes is at fault, regardless of what the reply blames.
 const OWN_FAULT_ROUNDS: usize = 10;
 const RECIPIENTS_MAX: usize = 8_192;
 const PROBE_WAIT_MIN: Duration = Duration::from_secs(1);
@@ -66,7 +66,8 @@ impl Health {
         }
     }
 
-    /// Notes the result of an attempt. Returns whether it stands for this email; if not, it may be part of an outage.
+    /// Records the result of an attempt. Returns whether the result is attributed to this email; if not, it may be part of an
+    /// outage.
     pub(super) fn note(&mut self, id: &str, to: &str, result: Result<(), SendError>) -> bool {
         self.attempts += 1;
         if self.streak.is_unavailable && !matches!(result, Err(SendError::Unavailable(_))) {

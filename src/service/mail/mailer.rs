@@ -10,10 +10,10 @@
 //! twice, with the same `Message-ID`, by which mail programs recognise duplicates. The other order, committing before sending,
 //! would silently lose emails instead.
 //!
-//! The cursor does not wait for an email that fails or is slow: that email is recorded as waiting, and a slow attempt goes on in
-//! the background. So an outage fills the list of waiting emails, which every node can show. Only a full list stops the cursor.
-//! A few bad recipients can fill it too, so the mailer then tries the later emails of others: one that is accepted shows that there
-//! is no outage.
+//! The cursor does not wait for an email that fails or is slow: that email is recorded as waiting, and a slow attempt continues
+//! in the background. So an outage fills the list of waiting emails, which every node can show. Only a full list stops the
+//! cursor. A few bad recipients can fill it too, so the mailer then tries the later emails of others: one that is accepted
+//! shows that there is no outage.
 
 use std::{
     collections::{BTreeSet, VecDeque},
@@ -47,7 +47,7 @@ const BATCH_EMAILS: usize = 16;
 const BATCH_RECORDS: usize = 256;
 /// A batch starts no further email after this time, and waits no longer for one.
 const BATCH_TIME: Duration = Duration::from_secs(2);
-/// The most slow attempts that go on in the background.
+/// The maximum number of slow attempts that continue in the background.
 const SLOW_MAX: usize = 16;
 /// A slow attempt counts as a sign of an outage after this time.
 const SILENCE: Duration = Duration::from_secs(20);
@@ -136,7 +136,7 @@ impl Term {
 }
 
 impl Mailer {
-    /// Goes on until told to stop; what is under way then is finished first.
+    /// Runs until it is stopped, and finishes the work in progress before returning.
     pub async fn run(self, mut stop: watch::Receiver<bool>) {
         let mut applied = self.service.replica().applied();
         let mut term = None::<Term>;
@@ -167,7 +167,7 @@ impl Mailer {
             }
             tokio::select! {
                 () = tokio::time::sleep(wait) => {}
-                // Whoever could tell to stop is gone.
+                // The sender of the stop signal was dropped.
                 stopped = stop.changed() => if stopped.is_err() { return },
             }
         }
@@ -176,7 +176,7 @@ impl Mailer {
         }
     }
 
-    /// Gives slow attempts a last moment. The next leader repeats those that do not end in it.
+    /// Waits briefly for slow attempts. The next leader repeats those that do not finish in time.
     async fn end(&self, mut term: Term) {
         self.service.set_local_mail_outage(None);
         let deadline = Instant::now() + BATCH_TIME;
@@ -188,7 +188,7 @@ impl Mailer {
         }
     }
 
-    /// How long so many emails must take under the rate limit.
+    /// Returns the minimum time that `emails` emails take under the rate limit.
     fn pace(&self, emails: usize) -> Duration {
         let emails = u32::try_from(emails).unwrap_or(u32::MAX);
         PAUSE.max(Duration::from_secs(1) * emails / self.emails_per_second.max(1))
@@ -196,7 +196,7 @@ impl Mailer {
 
     /// Returns how many emails were attempted, or `None` if there is nothing to do for now.
     async fn turn(&self, term: &mut Term) -> Result<Option<usize>, Failure> {
-        // What another leader has decided must be in what is looked at.
+        // The read must include the decisions of earlier leaders.
         let deadline = self.service.read_deadline();
         self.service.replica().read_barrier(deadline).await?;
         let limit = max_failed_emails(self.service.replica().format());
@@ -284,8 +284,8 @@ impl Mailer {
                 .advance_mail(&context(), batch.from, to, failed)
                 .await?;
             if cursor != to {
-                // An earlier try of this node or another, of which nobody knew, came first. What was just found out about
-                // emails behind its cursor is written down nowhere, so they are tried again.
+                // An earlier proposal by this node or another, whose outcome was unknown, came first. The results just obtained
+                // for the emails covered by its cursor are not recorded, so those emails are tried again.
                 term.looked = 0;
                 return Ok((sent, true));
             }
@@ -410,7 +410,8 @@ impl Mailer {
         self.service.settle_emails(&context(), settled).await
     }
 
-    /// What to record of a retry. Recording uses up an attempt, so a failure that may be part of an outage is left out.
+    /// Returns the attempt to record for a retry. Recording uses up an attempt, so a failure that may be part of an outage is
+    /// left out.
     fn settlement(&self, failed: &FailedEmail, tried: &Tried) -> Option<SendAttempt> {
         let attempt = self.attempt(failed.email, tried.result, failed.attempts);
         let is_last = failed.attempts + 1 >= MAX_ATTEMPTS;
@@ -430,7 +431,7 @@ impl Mailer {
         (failed.attempts == 0 || (is_first_reply && !is_last)).then_some(still_due)
     }
 
-    /// Makes one attempt. If `may_detach`, a slow one goes on in the background and `None` is returned.
+    /// Makes one attempt. If `may_detach`, a slow one continues in the background and `None` is returned.
     async fn send(&self, term: &mut Term, email: DueEmail, may_detach: bool) -> Option<Tried> {
         let transport = Arc::clone(match email.content {
             Content::Booking(_) => &self.transport,

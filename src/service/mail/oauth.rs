@@ -43,7 +43,7 @@ pub(super) struct TokenSource {
     url: Url,
     /// The body of the request.
     form: String,
-    /// The client secret, as it is and as it stands in the form.
+    /// The client secret, both raw and form-encoded.
     secrets: [String; 2],
     tls: rustls::ClientConfig,
     /// The token and when to replace it. The lock is held during a request, so that concurrent sessions share one.

@@ -69,7 +69,7 @@ impl Service {
         Ok(proposed.outcome)
     }
 
-    /// Moves the mail's cursor on; answers where it is then, which is elsewhere if somebody else moved it.
+    /// Advances the mail cursor and returns its position, which differs if another proposal moved it first.
     pub(super) async fn advance_mail(
         &self,
         context: &Context,
@@ -161,7 +161,7 @@ impl Service {
     /// Retries a failed email at once, or drops it.
     ///
     /// # Errors
-    /// Where there is none of that name, or it could not be decided.
+    /// Fails if the email does not exist or the command could not be decided.
     pub async fn decide_email(
         &self,
         admin: &Admin,
@@ -227,7 +227,7 @@ mod tests {
     use mesto_booking::mail::{MAX_RETRY_MS, Trouble};
 
     #[test]
-    fn each_try_waits_longer_than_the_one_before_and_none_for_ever() {
+    fn retry_delays_grow_and_are_bounded() {
         let later = SendError::Rejected(Trouble::Postponed { code: 452 });
         let waits: Vec<u64> = (0..20)
             .map(|attempts| retry_in_ms(later, attempts, 0))

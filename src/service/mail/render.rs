@@ -95,7 +95,7 @@ pub struct BookingEmail {
     pub guest: Option<String>,
     /// Whether that guest has an address, and was not emailed about the booking as it is.
     pub is_guest_uninformed: bool,
-    /// Who booked this seat of a group, if not the recipient.
+    /// The organiser who booked this seat of a group, if not the recipient.
     pub organiser: Option<String>,
     /// The booking's title.
     pub title: Option<String>,
@@ -103,7 +103,7 @@ pub struct BookingEmail {
     pub name: Option<String>,
     pub language: Language,
     pub topic: Topic,
-    /// Whether somebody other than the recipient acted.
+    /// Whether someone other than the recipient acted.
     pub by_another: bool,
     /// When the event happened.
     pub at: Instant,
@@ -116,7 +116,7 @@ pub struct BookingEmail {
     pub interval: Interval,
     /// When the hold expires.
     pub until: Option<Instant>,
-    /// When the booking is released unless somebody checks in.
+    /// The time at which the booking is released if there is no check-in.
     pub check_in_by: Option<Instant>,
     /// Whether a waitlist entry ended because the schedule no longer offers its desk or time.
     pub displaced: bool,

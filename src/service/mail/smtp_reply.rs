@@ -47,11 +47,11 @@ const PASSWORD_RETIRED: [(u16, u16, &str); 2] = [
     ),
 ];
 
-/// The outage, if a reply says that no password would do. `text` is the reply after its code.
+/// The outage, if a reply says that passwords are not accepted at all. `text` is the reply after its code.
 pub(super) fn password_retired(code: u16, text: &str) -> Option<OutageReason> {
     let (code, ..) = match (code / 100, enhanced_code(code, text)?) {
         (5, (7, 30)) => PASSWORD_RETIRED[0],
-        // The same code also answers a password that is merely wrong.
+        // The same code is also returned for a password that is merely wrong.
         (5, (7, 139)) if !text.contains("credentials were incorrect") => PASSWORD_RETIRED[1],
         _ => return None,
     };
@@ -74,7 +74,7 @@ pub fn outage_advice(reason: OutageReason) -> Option<&'static str> {
     retired.map(|it| it.2)
 }
 
-/// What the server was asked to accept.
+/// The item that the server refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Refused {
     Recipient,

@@ -34,7 +34,7 @@ pub enum SmtpProblem {
     Password,
     /// Microsoft 365 takes no password for this mailbox, right or wrong.
     PasswordRetired,
-    /// The token endpoint does not answer.
+    /// The token endpoint does not respond.
     TokenUnreachable,
     /// The token endpoint gives no token.
     TokenRefused,

@@ -120,7 +120,8 @@ impl Service {
     /// Releases an assigned desk, or takes it back.
     ///
     /// # Errors
-    /// Fails if the caller is neither its owner nor staff, the time has passed, or somebody has booked the time to take back.
+    /// Fails if the caller is neither its owner nor staff, the time has passed, or another user has booked the time to take
+    /// back.
     pub async fn change_release(
         &self,
         caller: &Caller,

@@ -1,4 +1,4 @@
-//! Membership plans: managing them, and showing a member what is left of theirs.
+//! Membership plans: managing them, and showing a member their remaining allowance.
 
 use std::collections::BTreeSet;
 
@@ -42,7 +42,7 @@ pub struct Allowance {
 }
 
 impl Allowance {
-    /// What is left; `None` if there is no limit.
+    /// Returns the remaining allowance, or `None` if there is no limit.
     #[must_use]
     pub fn left_ms(&self) -> Option<u64> {
         self.plan.as_ref()?.left_ms(self.booked_ms)

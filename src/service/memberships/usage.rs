@@ -24,7 +24,7 @@ use crate::{Admin, Consistency, Failure, Indexed, ReadView, Service, collation::
 /// How many accounts are read in one view.
 const USERS_PER_VIEW: usize = 500;
 
-/// What all members used in a local month.
+/// The usage of all members in a local month.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Usage {
     pub month: Month,
@@ -63,7 +63,7 @@ impl Used {
         self.guests_ms.get(&kind).map_or(0, |ms| ms / MINUTE_MS)
     }
 
-    /// What is booked in the rest of the month, for the member and for guests.
+    /// Returns the minutes booked in the rest of the month, for the member and for guests.
     #[must_use]
     pub fn upcoming_minutes(&self) -> u64 {
         self.upcoming_ms / MINUTE_MS

@@ -1,7 +1,7 @@
 //! A single replica in memory, which applies at once: for tests of the layers above, never for service.
 //!
-//! It keeps its state in an ordered map, orders commands by a lock, and stamps them with the given clock as a leader
-//! would. A [`Fault`] makes it answer as a node in trouble does. It is deliberately not durable.
+//! It keeps its state in an ordered map, orders commands by a lock, and stamps them with the given clock as a leader would. A
+//! [`Fault`] makes it behave like a failing node. It is deliberately not durable.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -20,13 +20,13 @@ use crate::clock::Clock;
 /// How a [`LocalReplica`] fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fault {
-    /// Nobody leads: writes and linearizable reads fail, local reads go on, nothing is applied.
+    /// There is no leader: writes and linearizable reads fail, local reads work, and nothing is applied.
     NoLeader,
     /// Too much is in flight: writes are refused.
     Overloaded,
-    /// Writes are applied, but the answer is lost.
+    /// Writes are applied, but the reply is lost.
     AnswerLost,
-    /// Writes are lost, and nobody can tell.
+    /// Writes are lost, and their outcome is reported as unknown.
     CommandLost,
     /// The state cannot be read at all.
     Unavailable,
@@ -49,12 +49,12 @@ struct LocalState {
     now_ms: u64,
 }
 
-/// A store that knows when what bears a mark last changed.
+/// A store that tracks when the keys under each mark last changed.
 #[derive(Debug, Default)]
 struct Marked {
     entries: MemoryStore,
     changed: BTreeMap<Vec<u8>, u64>,
-    /// The index of what is being written.
+    /// The index of the entry being written.
     index: u64,
 }
 
@@ -114,7 +114,7 @@ impl LocalReplica {
         }
     }
 
-    /// From now on fails in this way, or not any more.
+    /// Sets or clears the fault for subsequent calls.
     pub fn set_fault(&self, fault: Option<Fault>) {
         *self.fault.lock() = fault;
     }

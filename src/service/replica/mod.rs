@@ -1,8 +1,8 @@
 //! The interface between the service layer and a node: proposing, reading and cluster control.
 //!
-//! A [`Replica`] takes a command as bytes, has it replicated and decided, and gives the reply back; it lets the local
-//! state be read, and says how far and how fresh that state is. It is implemented over consensus by the node, and by
-//! [`LocalReplica`], a single one in memory, for tests of what lies above.
+//! A [`Replica`] takes a command as bytes, replicates it and returns the reply. It also gives access to the local state, and
+//! reports that state's position and freshness. The node implements it over consensus, and [`LocalReplica`] is a single
+//! in-memory replica for tests of the layers above.
 //!
 //! The errors are chosen by what the caller may conclude. A refusal by the domain is not an error: it travels in the
 //! reply. [`ProposeError::Unknown`] is the one case in which nobody can say whether the command took effect; every other
@@ -36,7 +36,7 @@ pub const ADMISSIONS_FORMAT: u32 = 7;
 
 /// One node of the replicated state machine.
 pub trait Replica: Send + Sync + 'static {
-    /// Replicates and applies `command`, wherever the leader is, and answers what was decided.
+    /// Replicates and applies `command`, wherever the leader is, and returns the decision.
     ///
     /// Retries inside are safe, because every envelope carries its dedup key. `request_id` follows the command to the
     /// leader and into its log lines. The future ends within `deadline`, give or take a scheduling delay.
@@ -47,8 +47,8 @@ pub trait Replica: Send + Sync + 'static {
         request_id: &'a str,
     ) -> BoxFuture<'a, Result<Decided, ProposeError>>;
 
-    /// A linearizable read barrier: when it answers, this node has applied at least everything that was acknowledged
-    /// anywhere before the call. Answers the index that was reached.
+    /// A linearizable read barrier: when it returns, this node has applied at least everything that was acknowledged anywhere
+    /// before the call. Returns the index that was reached.
     fn read_barrier(&self, deadline: Duration) -> BoxFuture<'_, Result<u64, ReadError>>;
 
     /// Waits until this node has applied `index`.
@@ -88,16 +88,16 @@ pub trait Replica: Send + Sync + 'static {
     }
 }
 
-/// What an operator does to a cluster. Implemented by the node beside [`Replica`].
+/// The operator's actions on a cluster. Implemented by the node beside [`Replica`].
 pub trait Control: Send + Sync + 'static {
-    /// Bootstraps a new cluster, once and explicitly, with this node as its first voter or with all configured nodes.
-    /// Answers the cluster id.
+    /// Bootstraps a new cluster, once and explicitly, with this node as its first voter or with all configured nodes. Returns
+    /// the cluster id.
     fn initialize(&self) -> BoxFuture<'_, Result<String, ControlError>>;
 
     /// Hands leadership to node `to`, or to the most advanced other voter.
     fn transfer_leader(&self, to: Option<u64>) -> BoxFuture<'_, Result<(), ControlError>>;
 
-    /// Takes a snapshot on this node. Answers the last log index that it covers.
+    /// Takes a snapshot on this node. Returns the last log index that it covers.
     fn snapshot(&self) -> BoxFuture<'_, Result<u64, ControlError>>;
 
     /// A backup of everything that this node has applied by the time of the call, piece by piece. It waits until a
@@ -163,7 +163,7 @@ pub struct Decided {
     pub reply: Bytes,
 }
 
-/// Which state a view shows.
+/// The position of the state that a view shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ViewPosition {
     /// The last applied log index.
@@ -207,7 +207,7 @@ pub enum ReadError {
     /// This node cannot vouch for the wanted freshness.
     #[error("the local state may be older than was asked for")]
     TooStale,
-    /// This node was removed from its cluster, and hears of nothing any more.
+    /// This node was removed from its cluster, and no longer receives updates.
     #[error("this node was removed from its cluster")]
     Removed,
     /// The state of this node cannot be read at all: it is stopping, or its store has failed.
@@ -235,14 +235,14 @@ pub enum ControlError {
     Unknown,
 }
 
-/// The cluster as one node sees it: the answer of `GET /cluster`.
+/// The cluster as one node sees it: the response to `GET /cluster`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ClusterView {
     /// The cluster's id, once it is initialised.
     pub cluster: Option<String>,
-    /// The node that answers.
+    /// The responding node.
     pub node: u64,
-    /// What that node is now: `leader`, `follower`, `candidate`, `learner` or `stopped`.
+    /// The node's current state: `leader`, `follower`, `candidate`, `learner` or `stopped`.
     pub state: String,
     /// The leader as far as this node knows.
     pub leader: Option<u64>,
@@ -267,7 +267,7 @@ pub struct ClusterView {
     pub version: &'static str,
     /// The lowest and the highest format that this node can run.
     pub formats: [u32; 2],
-    /// What this node knows to be wrong, the worst first.
+    /// The problems that this node knows of, worst first.
     pub problems: Vec<NodeProblem>,
     /// Every member, by id.
     pub nodes: Vec<NodeView>,
@@ -316,7 +316,7 @@ pub struct NodeView {
     pub http: String,
     /// `host:port` where it serves its peers.
     pub peer: String,
-    /// `leader`, `follower`, `candidate`, `learner`, `stopped`, or `unknown` where it did not answer.
+    /// `leader`, `follower`, `candidate`, `learner`, `stopped`, or `unknown` if the node did not respond.
     pub state: String,
     pub voter: bool,
     /// Whether it serves clients without ever voting. Its `state` is `learner`.
@@ -327,7 +327,7 @@ pub struct NodeView {
     pub applied: Option<u64>,
     /// The digest of its state at `applied`, in hexadecimal, as far as is known.
     pub digest: Option<String>,
-    /// How many entries it is behind the answering node's commit index, as far as is known.
+    /// The number of entries by which the node lags the responding node's commit index, if known.
     pub lag: Option<u64>,
     /// The release that it runs, as far as is known.
     pub version: Option<String>,

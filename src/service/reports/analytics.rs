@@ -1,9 +1,9 @@
 //! Usage statistics of a space by month: occupancy by desk, zone, hour and weekday, lead times, no-shows, cancellations.
 //!
-//! The state machine has counted all of it, by desk and local month; here the records of the months asked for are added
-//! up, and set against the minutes for which the space could have been booked. Those are worked out from the opening hours
-//! and closures of today, for every desk that is in service today or was booked in these months, and from the
-//! space's first day on: what the hours were then, when a desk came or went, and blocks are not taken off.
+//! The state machine keeps all counts by desk and local month. This module sums the records of the requested months and
+//! compares them with the minutes for which the space was bookable. Those minutes are computed from today's opening hours and
+//! closures, from the space's first day on, for every desk that is in service today or was booked in these months. Earlier
+//! opening hours, the dates on which desks were added or removed, and blocks are ignored.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -42,11 +42,11 @@ pub struct AnalyticsQuery {
     pub kind: Option<DeskKind>,
 }
 
-/// What was booked, of what could have been.
+/// The booked time and the time that was available.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Usage {
     pub counts: Counts,
-    /// What could have been.
+    /// The time that was available for booking.
     pub open: Minutes,
 }
 
@@ -57,7 +57,7 @@ pub struct DeskUsage {
     pub usage: Usage,
 }
 
-/// A zone, or what of a hall is in none, and its use.
+/// The usage of a zone, or of a hall's desks without a zone.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ZoneUsage {
     pub hall: HallId,
@@ -79,7 +79,7 @@ pub struct Analytics {
     pub kinds: BTreeSet<DeskKind>,
     pub total: Usage,
     pub months: Vec<(Month, Usage)>,
-    /// By zone: halls in order of age, zones in order of theirs, what is in none last.
+    /// Usage by zone. Halls and their zones are ordered by age, and desks without a zone come last.
     pub zones: Vec<ZoneUsage>,
     /// By desk, the most used first.
     pub desks: Vec<DeskUsage>,
@@ -102,7 +102,7 @@ impl Analytics {
     }
 }
 
-/// What of the state the numbers are made of.
+/// The data from the state that a report is computed from.
 struct Inputs {
     space: Space,
     halls: Vec<Hall>,
@@ -127,7 +127,7 @@ impl Service {
     /// The use of a space, by id or slug, over some months.
     ///
     /// # Errors
-    /// Fails if there is no such space, the months are too many or none.
+    /// Fails if the space does not exist, or the range of months is empty or too long.
     pub async fn analytics(
         &self,
         admin: &Admin,
@@ -155,7 +155,7 @@ impl Service {
     }
 }
 
-/// The use of a space as a store has it.
+/// Computes a space's usage from a store.
 ///
 /// # Errors
 /// Fails if there is no such space, or its time zone is not known.
@@ -322,7 +322,7 @@ impl Usage {
         self.open.add(&more.open);
     }
 
-    /// How much of what could be booked was, in thousandths; `None` where nothing could be.
+    /// Returns the booked share of the bookable time in thousandths, or `None` if no time was bookable.
     #[must_use]
     pub fn occupancy_permille(&self) -> Option<u64> {
         permille(self.counts.minutes, self.open.all)
@@ -350,12 +350,12 @@ pub fn permille(part: u64, whole: u64) -> Option<u64> {
 
 /// The hours of a space, and of the zones that have some of their own: each kind of hours is worked out once.
 struct Hours {
-    /// Which zone's hours a zone has: zones with equal hours share one.
+    /// Maps each zone to the zone whose hours it uses. Zones with equal hours share one.
     kinds: BTreeMap<ZoneId, ZoneId>,
     variants: BTreeMap<Option<ZoneId>, Space>,
 }
 
-/// What a zone has of its own.
+/// A zone's own opening hours, closures and slot length.
 type OwnHours<'a> = (
     Option<&'a OpeningHours>,
     Option<&'a Vec<Closure>>,

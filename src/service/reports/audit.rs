@@ -14,18 +14,18 @@ use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service, accounts::user_list::user_named,
 };
 
-/// Which records, from where on.
+/// The filter and cursor of a list of audit records.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct AuditQuery {
     /// About this space, by id or slug.
     pub space: Option<String>,
-    /// Of what this one did.
+    /// Only the actions of this actor.
     pub actor: Option<ActorFilter>,
     /// About this booking.
     pub booking: Option<BookingId>,
     /// About this account, by id or email.
     pub account: Option<String>,
-    /// Of this kind.
+    /// Only records of this kind.
     pub kind: Option<String>,
     /// From this log index on.
     pub from: Option<u64>,
@@ -40,17 +40,17 @@ pub struct AuditQuery {
 pub enum ActorFilter {
     /// A user, by id or email.
     User(String),
-    /// Whoever held the operator's token.
+    /// The holder of the operator's token.
     Operator,
     /// The cluster itself.
     System,
 }
 
-/// A record, with what there is to show of it now.
+/// A record with the current data needed to show it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ShownRecord {
     pub record: Record,
-    /// Who did it, as the account is now.
+    /// The actor's current account.
     pub user: Option<User>,
     /// The account that it was about, as it is now.
     pub account: Option<User>,
@@ -67,16 +67,16 @@ pub struct ShownRecord {
 /// How far the chain is proven.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Proof {
-    /// How far the walk has come, or what stopped it.
+    /// The walk's position, or the break that stopped it.
     pub walked: Result<Walked, Break>,
     /// Whether that is the end of the ledger.
     pub complete: bool,
-    /// Where the ledger ends by its own word.
+    /// The end of the ledger according to its stored head.
     pub head: Head,
 }
 
 impl Service {
-    /// What was done, the newest first, and where the next page begins.
+    /// Returns a page of audit records, newest first, with the cursor of the next page.
     ///
     /// # Errors
     /// Fails if the space or the user is not known.
@@ -93,7 +93,7 @@ impl Service {
     /// Recomputes the chain from where a walk has come to, over a bounded number of records.
     ///
     /// # Errors
-    /// Fails if the state is not available at that consistency. A broken chain is an answer.
+    /// Fails if the state is not available at that consistency. A broken chain is a result, not an error.
     pub async fn verify_ledger(
         &self,
         admin: &Admin,

@@ -1,8 +1,8 @@
 //! Availability: the free desks and slots of a space on one local day, with a cache of responses.
 //!
-//! A slot that has started is not offered, and a desk without a free slot is left out. Nothing here promises that a
-//! free slot can be booked: that is decided when someone tries. Nor does it know who asks: a slot that the buffer around
-//! a booking takes up is not offered, though whoever has that booking may have it.
+//! A slot that has started is not offered, and a desk without a free slot is left out. Nothing here promises that a free slot
+//! can be booked: that is decided when someone tries. The result does not depend on the caller: a slot in the buffer around a
+//! booking is not offered, although that booking's user may book it.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -49,7 +49,7 @@ pub struct AvailabilityQuery {
     pub features: BTreeSet<Amenity>,
     /// Only desks of this kind.
     pub kind: Option<DeskKind>,
-    /// Only desks for at least so many people. A desk without a capacity is for one.
+    /// Only desks for at least this many people. A desk without a capacity is for one.
     pub capacity: Option<u16>,
 }
 
@@ -66,9 +66,9 @@ pub struct Availability {
 /// A desk with a free slot.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct FreeDesk {
-    /// Which of the space's halls it is in, and which of the hall's desks it is.
+    /// The index of the hall in the space, and of the desk in the hall.
     place: (usize, usize),
-    /// Which slots are free.
+    /// The indexes of the free slots.
     slots: Vec<usize>,
 }
 
@@ -105,7 +105,7 @@ impl AvailabilityQuery {
         slot.local_minute >= self.from_minute && end_minute <= self.to_minute
     }
 
-    /// Refuses a hall or zone that none of these halls is, or has: an answer without desks would say that all are taken.
+    /// Rejects a hall or zone that is not among these halls, because a response without desks would suggest that all are taken.
     fn check(&self, halls: &[&Hall]) -> Result<(), Failure> {
         if self.halls(halls).is_some_and(|named| named.is_empty()) {
             return Err(Failure::NotFound("hall"));
@@ -116,14 +116,14 @@ impl AvailabilityQuery {
         Ok(())
     }
 
-    /// Those of these halls that are asked for, if not all are.
+    /// Returns the requested halls among these, or `None` if all are requested.
     fn halls(&self, halls: &[&Hall]) -> Option<Vec<HallId>> {
         let wanted = self.hall.as_deref()?;
         let named = halls_named(halls.iter().copied(), wanted);
         Some(named.iter().map(|hall| hall.id).collect())
     }
 
-    /// Those of their zones that are asked for, if not all are.
+    /// Returns the requested zones of these halls, or `None` if all are requested.
     fn zones(&self, halls: &[&Hall]) -> Option<Vec<ZoneId>> {
         let wanted = self.zone.as_deref()?;
         Some(zones_named(halls.iter().copied(), wanted))
@@ -206,7 +206,7 @@ type CacheKey = (String, AvailabilityQuery);
 pub(crate) struct AvailabilityCache(Cache<CacheKey, Cached, Cost>);
 
 impl AvailabilityCache {
-    /// Answers of some `max_bytes`.
+    /// Creates a cache that holds about `max_bytes` of responses.
     pub(crate) fn new(max_bytes: u64) -> Self {
         Self(Cache::with_weighter(1_000, max_bytes, Cost))
     }
@@ -230,7 +230,7 @@ impl Weighter<CacheKey, Cached> for Cost {
 
 /// A space's slots and rules as they apply in one zone.
 pub(crate) struct Variant {
-    /// The slots that its desks may be had for.
+    /// The slots for which its desks can be booked.
     pub(crate) slots: BTreeSet<Slot>,
     buffer_minutes: u16,
     /// When a booking for the date can first be made.
@@ -241,7 +241,7 @@ pub(crate) struct Variant {
     pub(crate) offers_running: bool,
 }
 
-/// What stands on a desk's sheets around a day.
+/// The bookings and blocks on a desk's sheets around a day.
 pub(crate) struct Sheets<'a> {
     /// When it is taken, in order; these never overlap.
     pub(crate) bookings: &'a [Taken],
@@ -249,7 +249,7 @@ pub(crate) struct Sheets<'a> {
     pub(crate) blocks: &'a [Blocked],
 }
 
-/// What keeps a slot of a desk from being had.
+/// Whether a desk's slot is free, or why it is unavailable.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SlotState {
     Free,
@@ -257,12 +257,12 @@ pub(crate) enum SlotState {
     NotOffered,
     /// The desk is blocked.
     Blocked(BlockId),
-    /// Someone has the desk, or has it too shortly before or after.
+    /// The desk is booked, or the slot is within another booking's buffer.
     Taken(BookingId),
 }
 
 impl Variant {
-    /// What keeps a slot of a desk from being had, of several things the first.
+    /// Returns the state of a desk's slot. If several reasons make it unavailable, the first wins.
     pub(crate) fn slot_state(&self, sheets: &Sheets<'_>, slot: &Slot) -> SlotState {
         if !self.slots.contains(slot) {
             return SlotState::NotOffered;
@@ -271,7 +271,7 @@ impl Variant {
         if let Some(blocked) = blocks.find(|blocked| blocked.interval.overlaps(slot.interval)) {
             return SlotState::Blocked(blocked.block);
         }
-        // Who sits there counts before whose buffer reaches there.
+        // A booking in the slot takes precedence over one whose buffer reaches into it.
         let in_the_way = |buffer_minutes| {
             let around = slot.interval.widened(u64::from(buffer_minutes) * MINUTE_MS);
             let is_over = |taken: &Taken| taken.interval.ends() <= around.starts();
@@ -386,7 +386,7 @@ pub(crate) fn span(slots: &[Slot]) -> Option<Interval> {
     Interval::new(starts, ends).ok()
 }
 
-/// A space, as a zone has it, on a date: those of its slots that are wanted.
+/// Returns the requested slots of a space on a date, with one zone's settings.
 pub(crate) fn variant(
     space: &Space,
     date: LocalDate,

@@ -29,10 +29,10 @@ pub struct ShownBlock {
 }
 
 impl Service {
-    /// Blocks desks of a space, named by id or slug; answers how many bookings were cancelled for it.
+    /// Blocks desks of a space, named by id or slug, and returns the number of bookings that were cancelled.
     ///
     /// # Errors
-    /// Fails if bookings stand in the way that are not to be, or cannot be, cancelled; if the space or a desk is not known.
+    /// Fails if conflicting bookings should not or cannot be cancelled, or if the space or a desk is unknown.
     pub async fn create_block(
         &self,
         staff: &Staff,
@@ -56,7 +56,7 @@ impl Service {
                 let proposed = self.propose(staff.actor(), write, command).await?;
                 (proposed, space.details.time_zone)
             }
-            // A slug may be given away: a retry gets the first answer all the same.
+            // The slug may have been reassigned, but a retry still gets the first reply.
             Err(failure) => {
                 let proposed = self.replay_or(staff.actor(), write, failure).await?;
                 let zone = self.zone_of(&proposed)?;
@@ -103,7 +103,7 @@ impl Service {
         Ok(proposed.index)
     }
 
-    /// The blocks of a space, oldest first, with those that ended not long ago, and where the next page begins.
+    /// Lists a space's blocks, oldest first and including recently ended ones, with the cursor of the next page.
     pub async fn blocks(
         &self,
         staff: &Staff,
@@ -123,7 +123,7 @@ impl Service {
         .await
     }
 
-    /// The blocks of a space that have not ended, those that end first first, and where the next page begins.
+    /// Lists a space's blocks that have not ended, in order of end, with the cursor of the next page.
     pub async fn blocks_to_end(
         &self,
         staff: &Staff,

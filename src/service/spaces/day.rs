@@ -1,7 +1,7 @@
 //! The day view of a space: the state of every slot of every desk, for one viewer.
 //!
-//! This is the availability (whose judgement of a slot it shares) with what that leaves out: what is taken, blocked or
-//! over, and what is the viewer's own. Like it, it promises nothing.
+//! A day judges slots like the availability does, and adds the slots that the availability omits: those that are taken,
+//! blocked, past or the viewer's own. Like the availability, it does not guarantee that a booking will succeed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,18 +36,18 @@ pub enum WhichDay {
     Next,
 }
 
-/// What a slot of a desk is to the viewer.
+/// The state of a desk's slot, as the viewer sees it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Cell {
-    /// It can be had, as far as this can tell.
+    /// The slot appears to be bookable.
     Free,
-    /// The viewer has it.
+    /// The viewer has booked the slot.
     Mine(BookingId),
     /// Someone else has booked it, or it is assigned to someone else.
     Taken,
     /// The desk is blocked, out of service, or not in the viewer's membership plan.
     Blocked,
-    /// It starts too soon to be booked by the rules, or has started and cannot be booked any more.
+    /// It starts too soon to be booked by the rules, or has started and can no longer be booked.
     Over,
     /// The desk's zone is not open then, or that day cannot be booked yet.
     Closed,
@@ -75,7 +75,7 @@ pub struct Day {
     /// The last day that can be booked, by the space's own rules.
     pub last: LocalDate,
     pub now: Instant,
-    /// What starts earlier can be booked nowhere in the space any more, except for the running slot.
+    /// The earliest start that is bookable anywhere in the space, except for the running slot.
     pub bookable: Instant,
     /// Whether the viewer can book the running slot somewhere in the space.
     pub books_running: bool,
@@ -85,16 +85,17 @@ pub struct Day {
     pub closure: Option<Option<Reason>>,
     /// When that day can first be booked somewhere in the space, if it cannot be yet.
     pub opens: Option<Instant>,
-    /// Why desks are blocked that day, for those who are signed in.
+    /// The reasons for that day's blocks, for signed-in viewers.
     pub blocks: Vec<(DeskId, Interval, Reason)>,
-    /// Who has agreed to be shown, in order of desk. Empty until [`Service::add_people`] fills it.
+    /// The people who have agreed to be shown, ordered by desk. Empty until [`Service::add_people`] fills it.
     pub people: Vec<query::Presence>,
     /// The slots in order of start: the space's, and those of zones with their own hours or slot length. If nights were
     /// asked for, the slots of the later days follow, as far as a booking can run into them.
     pub slots: Vec<Slot>,
     /// How many of the slots lie on the date itself.
     pub slots_of_date: usize,
-    /// Where bookings that start on the date can end, in order; also on later days, whether their slots were asked for or not.
+    /// The possible ends of bookings that start on the date, in order. Ends on later days are included, whether or not their
+    /// slots were requested.
     pub ends: Vec<SlotEnd>,
     pub grids: Grids,
     /// The present time of the booking that is being moved.
@@ -117,7 +118,7 @@ impl Day {
         is_bookable(slot, self.bookable, self.books_running.then_some(self.now))
     }
 
-    /// Why a desk is blocked within a time, if somebody has said so.
+    /// Returns the reason for a desk's block within an interval, if one was given.
     #[must_use]
     pub fn why_blocked(&self, desk: DeskId, within: Interval) -> Option<&str> {
         let mut blocks = self.blocks.iter();
@@ -127,7 +128,7 @@ impl Day {
 }
 
 impl Service {
-    /// A local day of a space, named by id or slug. What the booking `moving` has counts as free.
+    /// A local day of a space, named by id or slug. The slots of the booking `moving` count as free.
     pub async fn day(
         &self,
         caller: Option<&Caller>,
@@ -140,7 +141,7 @@ impl Service {
             .await
     }
 
-    /// As [`Self::day`], for a booking that lasts over so many midnights.
+    /// Like [`Self::day`], for a booking that spans `nights` midnights.
     pub async fn days(
         &self,
         caller: Option<&Caller>,
@@ -187,7 +188,7 @@ fn day(
     let space = &whole.space;
     let schedule = Schedule::of(space)?;
     let today = schedule.date_of(view.now).ok_or_else(beyond)?;
-    // What starts now has started.
+    // A slot that starts exactly now counts as started.
     let bookable = view.now.plus_ms(least_notice_ms(whole).max(1));
     let rules = space.details.rules;
     let mut zones = whole.zone_rules.values();
@@ -280,7 +281,7 @@ fn may_always_book_running(view: &ReadView<'_>, space: SpaceId, moving: Option<B
             || moving.is_some_and(|booking| booking.is_running(view.now)))
 }
 
-/// What there is on a day, as [`Day`] has it; `opens` may have passed.
+/// The contents of a day, as in [`Day`], except that `opens` may be in the past.
 struct Cells {
     slots: Vec<Slot>,
     grids: Grids,
@@ -290,8 +291,8 @@ struct Cells {
     halls_outside_plan: BTreeSet<HallId>,
 }
 
-/// A space, as a zone has it, on a date and over so many midnights; and the ends of all slots that a booking from that date can
-/// reach.
+/// Returns a space with one zone's settings, on a date and over `nights` midnights, and the ends of all slots that a booking
+/// from that date can reach.
 fn with_nights(
     space: &Space,
     (date, nights): (LocalDate, u8),

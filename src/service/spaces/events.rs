@@ -1,14 +1,13 @@
 //! Event streams: the live changes of a space, without gaps.
 //!
-//! Apply writes what it does into one ledger, with the log index that brought it about. A stream first reads what is stored
-//! after the index where its client was, then follows what comes. For the second part there is one feeder a space,
-//! however many look at it: it wakes when the applied index moves, reads the new events once, and passes them on. A
-//! reader that falls behind the feeder's bounded buffer goes back to the state and misses nothing.
+//! `apply` records its changes in one ledger, with their log index. A stream first reads the stored events after its client's
+//! index, and then follows new events. For the second part, each space has one feeder regardless of the number of subscribers:
+//! it wakes when the applied index advances, reads the new events once and broadcasts them. A reader that falls behind the
+//! feeder's bounded buffer returns to the state and misses nothing.
 //!
-//! All events of one index travel as one change, so that a client that was cut off resumes after a whole index. Where
-//! the wanted index is so old that looking at everything again is less work than reading all that came since, or newer
-//! than anything that this cluster has decided, the stream begins with a reset: look at everything again, then go on
-//! from here.
+//! All events of one index travel as one change, so that a disconnected client resumes after a whole index. The stream begins
+//! with a reset if the requested index is so old that reloading is cheaper than replaying, or newer than anything that this
+//! cluster has decided. A reset tells the client to reload everything and continue from there.
 //!
 //! A stream ends when its viewer may no longer see the space.
 
@@ -37,27 +36,27 @@ use crate::{
 /// How often a feeder looks whether anyone still listens.
 const FEEDER_IDLE_CHECK: Duration = Duration::from_secs(5);
 
-/// What a stream brings.
+/// An item of an event stream.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Item {
     /// The stream has begun; the client has seen everything up to this index.
     Ready { index: u64 },
-    /// The client has missed more than is read again: it must look at everything again.
+    /// The client has missed more events than are replayed, and must reload everything.
     Reset {
         /// The index from which on nothing will be missed.
         index: u64,
     },
-    /// What one log entry changed.
+    /// The changes of one log entry.
     Change(Arc<Change>),
 }
 
-/// What one log entry changed in a space.
+/// The changes that one log entry made in a space.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Change {
     /// The log index.
     pub index: u64,
     pub at: Instant,
-    /// What, in order.
+    /// The events, in order.
     pub kinds: Vec<EventKind>,
 }
 
@@ -121,8 +120,8 @@ impl Events {
 }
 
 impl Service {
-    /// Follows a space, named by id or slug, from `after` on, or from now. Only what is linearizable can tell an index from
-    /// the future from one that this node has not reached; a local look takes it for the first, and the stream begins again.
+    /// Follows a space, named by id or slug, from `after` on, or from now. Only a linearizable read can distinguish a future
+    /// index from one that this node has not reached yet. A local read assumes the former, and the stream resets.
     ///
     /// # Errors
     /// Fails if there is no such space or too many streams are open.
@@ -262,7 +261,7 @@ impl Subscription {
     }
 }
 
-/// Passes on the changes of one space until nobody listens any more.
+/// Broadcasts the changes of one space until it has no subscribers.
 async fn feed(
     service: Arc<Service>,
     space: SpaceId,

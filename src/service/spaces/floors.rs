@@ -21,7 +21,7 @@ use crate::{
     failure::unexpected, text, write::into_proposed,
 };
 
-/// How often a change of a space is tried again because somebody else has changed it in between.
+/// How often a change of a space is retried after a concurrent change.
 const ATTEMPTS: u8 = 8;
 
 /// A hall with its desks, and the rules of its zones that have some of their own.
@@ -65,11 +65,11 @@ impl Service {
         .await
     }
 
-    /// Changes some of what an administrator sets about a space, and leaves the rest as it is. Without an expected
-    /// revision it is tried again where somebody else changes the space in between.
+    /// Changes some attributes of a space and keeps the rest. Without an expected revision, it retries after a concurrent
+    /// change.
     ///
     /// # Errors
-    /// Fails if there is no such space or the change makes no sense.
+    /// Fails if there is no such space or the change is invalid.
     pub async fn change_space(
         &self,
         admin: &Admin,
@@ -165,8 +165,7 @@ impl Service {
         indexed.await?.transpose()
     }
 
-    /// Makes a hall of a space, or changes the one with this id or name, with all its desks; answers the floor as it is
-    /// then.
+    /// Creates a hall in a space, or updates the hall with this id or name, with all its desks. Returns the resulting floor.
     ///
     /// # Errors
     /// Fails if the space or the hall is not known or the hall has another version.
@@ -248,8 +247,8 @@ impl Service {
             .await
     }
 
-    /// Details under which somebody can still book in each zone: its rules take the place of some of the space's. Whoever changes
-    /// a zone's rules meanwhile changes the revision that the proposal names.
+    /// Checks that the details still allow a booking in each zone, whose rules override some of the space's. A concurrent
+    /// change of a zone's rules changes the revision that the proposal names.
     fn fit_for_zones(
         &self,
         space: SpaceId,
@@ -266,7 +265,7 @@ impl Service {
         Ok(details)
     }
 
-    /// What there is to see of something that was just decided, on this node once it has got there.
+    /// Waits until this node has applied a proposal, and then reads its result.
     pub(crate) async fn after<T>(
         &self,
         proposed: &Proposed,

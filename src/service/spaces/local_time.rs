@@ -10,7 +10,7 @@ use mesto_booking::{
     text::TimeZoneName,
 };
 
-/// What a clock and a calendar show at an instant.
+/// The local date and time of an instant.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LocalTime {
     pub date: LocalDate,
@@ -45,7 +45,7 @@ impl LocalTime {
         }
     }
 
-    /// The local time of an end. What ends with its day ends at 24:00, also where the clock skips the next midnight.
+    /// Returns the local time of an end. The end of a day is 24:00, even if the clock skips the next midnight.
     #[must_use]
     pub fn of_end(at: Instant, zone: &TimeZoneName) -> Self {
         Self::end_in_zone(at, &look_up(zone))
@@ -76,7 +76,7 @@ pub struct IntervalFormat<'a> {
     pub date: &'a dyn Fn(LocalDate) -> String,
     /// A time of day, from minutes after midnight.
     pub time: &'a dyn Fn(u16) -> String,
-    /// What stands between two times of one day.
+    /// The separator between two times of one day.
     pub dash: &'a str,
 }
 

@@ -16,7 +16,7 @@ use crate::{
     text::{self, Names},
 };
 
-/// How often a command is prepared again because the names have changed. Each time, somebody else's command succeeded.
+/// How often a command is prepared again because the names have changed. Each time, another command succeeded.
 pub(super) const NAME_RETRIES: usize = MAX_HALLS_PER_SPACE;
 
 impl Service {

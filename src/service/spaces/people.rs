@@ -33,7 +33,7 @@ pub struct Colleague {
 }
 
 impl Service {
-    /// Who is in a space, named by id or slug, on a local date or today. `from` is the cursor of the page.
+    /// Lists the people in a space, named by id or slug, on a local date or today. `from` is the cursor of the page.
     ///
     /// # Errors
     /// Fails if there is no such space, or the caller must still verify their address.

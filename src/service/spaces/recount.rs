@@ -12,15 +12,15 @@ use mesto_booking::{
 use super::schedule::Schedule;
 use crate::{Context, Failure, ReadView, Service, Write};
 
-/// How many bookings, of any space, one step looks at.
+/// How many bookings, of any space, one step examines.
 const STEP_RECORDS: usize = 1_000;
-/// How many steps are taken in a row, so that a request is answered and the leader gets back to its timers.
+/// How many steps are taken in a row, so that a request gets its response and the leader gets back to its timers.
 const STEPS_IN_A_ROW: usize = 16;
 /// How many recounts are tried, of which this node may not know the time zone.
 const RECOUNTS_TRIED: usize = 8;
 
 impl Service {
-    /// Takes some steps of the recounts that are due. After a failure, the leader's next look goes on.
+    /// Takes some steps of the recounts that are due. After a failure, the leader's next poll continues.
     pub async fn recount_bookings(&self) {
         if let Err(failure) = self.take_recount_steps().await {
             tracing::debug!(?failure, "a recount failed; it will be retried");
@@ -39,7 +39,7 @@ impl Service {
             let write = Write::unkeyed(&Context::new("recount"));
             let command = Command::Recount { since: Since, step };
             let index = self.propose(Actor::System, &write, command).await?.index;
-            // The next look must see what this one did.
+            // The next read must see this proposal's effect.
             self.replica
                 .wait_applied(index, self.read_deadline())
                 .await?;

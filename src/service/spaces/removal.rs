@@ -33,7 +33,7 @@ pub enum TargetName<'a> {
     Desk(DeskId),
 }
 
-/// What to do about bookings that have not started.
+/// How to handle bookings that have not started.
 #[derive(Debug, Clone, Default)]
 pub struct RemovalOptions {
     pub cancel_bookings: bool,
@@ -60,7 +60,7 @@ pub struct Located {
 #[derive(Debug, Clone, Default)]
 pub struct ArchivedParts {
     pub halls: Vec<Hall>,
-    /// Those of halls that are not archived.
+    /// The desks of halls that are not archived.
     pub desks: Vec<Desk>,
 }
 

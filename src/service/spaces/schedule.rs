@@ -1,8 +1,8 @@
 //! A space's schedule: time zones, daylight saving, opening hours and slots. Local time becomes UTC here, and nowhere else.
 //!
-//! A space's grid is a list of slots: from each opening of a local day onwards, one slot after another, up to the closing.
-//! What is left of an opening after its last whole slot is not bookable, except that a slot of a day is the whole opening. A time that the clock skips is the end of the gap,
-//! and one that it shows twice is the first of the two.
+//! A space's grid is a list of consecutive slots, from each opening time of a local day to the closing time. The remainder
+//! after the last whole slot is not bookable, except that a day-long slot covers the whole opening. A time that the clock skips
+//! maps to the end of the gap, and a repeated time maps to its first occurrence.
 //!
 //! Slots follow the wall clock. If the clocks change by a whole number of slots, every slot keeps its length, and the day has
 //! more or fewer of them: two may have the same local name. Otherwise the slot in which they change is longer or shorter.
@@ -35,7 +35,7 @@ pub(crate) const CHECKED_MS_MAX: u64 = 8 * DAY_MS;
 /// The most local dates that are checked.
 const CHECKED_DAYS_MAX: usize = 9;
 
-/// A space's schedule in its own time zone. Of a zone with hours of its own: that of the space as the zone has it
+/// A space's schedule in its own time zone. For a zone with its own hours, it uses the space as that zone sees it
 /// ([`Space::for_zone`]).
 #[derive(Debug, Clone)]
 pub struct Schedule<'a> {
@@ -63,8 +63,8 @@ impl Slot {
     }
 }
 
-/// The zone of this name as the time-zone data that is compiled in spells it, if it knows one. Programs that read what is stored
-/// may not take another spelling.
+/// Returns the built-in time-zone data's spelling of this name, if the zone is known. Programs that read the stored name may
+/// not accept another spelling.
 #[must_use]
 pub fn known_zone(name: &TimeZoneName) -> Option<TimeZoneName> {
     TimeZone::get(name.as_str()).ok()?.iana_name()?.parse().ok()
@@ -148,7 +148,7 @@ impl<'a> Schedule<'a> {
         Interval::new(self.midnight(civil(first)?)?, ends).ok()
     }
 
-    /// What the clock shows at an instant.
+    /// Returns the local date and time of an instant.
     #[must_use]
     pub fn clock(&self, at: Instant) -> Option<LocalStart> {
         let local = self.local(at)?;
@@ -217,7 +217,8 @@ impl<'a> Schedule<'a> {
         self.cells(date).find(|slot| slot.contains(at))
     }
 
-    /// Where a booking ends that moves from `old` to start at `starts_at`: after as many slots, or else after as much time.
+    /// Returns the end of a booking that moves from `old` to start at `starts_at`: after the same number of slots, or else
+    /// after the same duration.
     #[must_use]
     pub fn moved_end(&self, old: Interval, starts_at: Instant) -> Instant {
         match self.place(old).map(|placement| placement.grid) {
@@ -226,8 +227,9 @@ impl<'a> Schedule<'a> {
         }
     }
 
-    /// The moment of a date at which the clock shows what it shows at `moment`: that itself on its own date, else of two the
-    /// earlier, and the end of an hour that does not exist. `None` where the date does not exist.
+    /// Returns the instant on `date` with the same local time as `moment`. On its own date that is `moment` itself. Otherwise a
+    /// repeated time maps to the earlier instant, and a skipped time to the end of the gap. Returns `None` if the date does not
+    /// exist.
     #[must_use]
     pub fn same_time_on(&self, date: LocalDate, moment: Instant) -> Option<Instant> {
         let local = self.local(moment)?;
@@ -254,7 +256,7 @@ impl<'a> Schedule<'a> {
             .unwrap_or_else(|| starts_at.plus_ms(span.length_ms()))
     }
 
-    /// Where an interval lies on the grid; `None` where it lies beyond the calendar.
+    /// Places an interval on the grid. Returns `None` if it lies beyond the calendar.
     #[must_use]
     pub fn place(&self, interval: Interval) -> Option<Placement> {
         let starts = self.local(interval.starts())?;
@@ -484,7 +486,7 @@ impl<'a> Schedule<'a> {
         let local = date.to_datetime(time);
         let timestamp = match self.zone.to_ambiguous_timestamp(local).offset() {
             AmbiguousOffset::Unambiguous { offset } => offset.to_timestamp(local).ok()?,
-            // Of two, the earlier.
+            // A repeated time maps to the earlier instant.
             AmbiguousOffset::Fold { before, .. } => before.to_timestamp(local).ok()?,
             // The end of the hour that does not exist: read with the offset from before it, the local time lies at or
             // after the change, so the last change up to then is the one.

@@ -64,9 +64,9 @@ pub fn ascii_url(typed: &str) -> String {
     }
 }
 
-/// The beginning of an address, as somebody types it into a search.
+/// A prefix of an address, as typed into a search.
 pub(crate) struct AddressPrefix {
-    /// What the stored address begins with.
+    /// The prefix of the stored address.
     pub(crate) stored: String,
     /// The beginning of an international domain. Its ASCII form does not begin the ASCII form of the whole domain.
     domain: Option<String>,

@@ -139,7 +139,7 @@ fn is_utf_16(bytes: &[u8]) -> bool {
     )
 }
 
-/// Where a byte offset is in a text, counted from 1 as editors do.
+/// Returns the line and column of a byte offset, counted from 1 as editors do.
 #[must_use]
 pub fn line_and_column(text: &str, offset: usize) -> (usize, usize) {
     let before = text.get(..offset).unwrap_or(text);

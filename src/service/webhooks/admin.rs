@@ -21,14 +21,14 @@ use crate::{
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewWebhook {
-    /// Of which space, by id or slug; `None` for all of them.
+    /// The space, by id or slug; `None` for all spaces.
     pub space: Option<String>,
     pub url: WebhookUrl,
     /// The event kinds; `None` for all.
     pub kinds: Option<Kinds>,
 }
 
-/// A change of a webhook. What is `None` stays.
+/// A change of a webhook. `None` fields keep their values.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WebhookChange {
     pub url: Option<WebhookUrl>,
@@ -39,23 +39,23 @@ pub struct WebhookChange {
     pub expected_version: Option<u32>,
 }
 
-/// What there is to deliver for one webhook.
+/// The pending deliveries of one webhook.
 #[derive(Debug, Clone)]
 pub struct Due {
     pub webhook: WebhookId,
     pub url: WebhookUrl,
     pub secrets: Vec<SigningSecret>,
-    /// How often the first of these was tried in vain.
+    /// The number of failed attempts to deliver the first message.
     pub attempts: u16,
     /// Its version when this was found.
     pub version: u32,
-    /// Where the cursor stands.
+    /// The cursor's current position.
     pub from: u64,
-    /// Where it is to stand once all is delivered.
+    /// The cursor's position after all messages are delivered.
     pub to: u64,
-    /// What is to be delivered once more; `None` where the ledger has no such record for it any more.
+    /// The messages to redeliver; `None` if the ledger no longer has such a record for the webhook.
     pub again: Vec<(MessageId, Option<Message>)>,
-    /// What the ledger has for it, in its order.
+    /// The webhook's new messages, in ledger order.
     pub new: Vec<Message>,
 }
 
@@ -64,26 +64,26 @@ pub struct Due {
 pub struct Message {
     pub id: MessageId,
     pub event: Event,
-    /// Whom it concerns, if it concerns somebody.
+    /// The user that the message concerns, if any.
     pub user: Option<UserId>,
 }
 
 /// Up to where the dispatcher has found before that there is nothing for a webhook.
 pub type Looked = BTreeMap<WebhookId, Reach>;
 
-/// Where the dispatcher need not look for messages again.
+/// A range of the ledger that the dispatcher need not scan again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Reach {
-    /// For the webhook as it was: since it was changed, or told to begin anew, it may want what it did not.
+    /// The webhook's version at the time of the scan. After a change or a replay, it may want events that it skipped.
     pub version: u32,
-    /// While its cursor stands here.
+    /// The range is valid while the cursor is at this position.
     pub cursor: u64,
     /// Up to here.
     pub upto: u64,
 }
 
 impl Service {
-    /// Makes a webhook; its secret is shown this once, and again to who asks again under the same key.
+    /// Creates a webhook. Its secret is returned again only to a retry with the same key.
     ///
     /// # Errors
     /// Where the space is not known, there are too many webhooks, or it could not be decided.
@@ -128,7 +128,7 @@ impl Service {
         self.with_secret(proposed.outcome, proposed.index).await
     }
 
-    /// The webhook with its secret, which follows from what is in the state since the first webhook was made.
+    /// Returns the webhook with its secret, which is derived from a key that is stored when the first webhook is created.
     async fn with_secret(
         &self,
         outcome: Outcome,
@@ -137,7 +137,7 @@ impl Service {
         let Outcome::Webhook(webhook) = outcome else {
             return Err(unexpected());
         };
-        // This node may not have applied yet what another one decided.
+        // This node may not have applied the decision yet.
         let deadline = self.read_deadline();
         let applied = self.replica.wait_applied(index, deadline).await;
         applied.map_err(|error| Failure::from(error).after())?;
@@ -157,7 +157,7 @@ impl Service {
     /// Changes a webhook.
     ///
     /// # Errors
-    /// Where there is none, it has another version, or it could not be decided.
+    /// Fails if the webhook does not exist or has another version, or the command could not be decided.
     pub async fn change_webhook(
         &self,
         admin: &Admin,
@@ -194,7 +194,7 @@ impl Service {
     /// Queues a message for redelivery.
     ///
     /// # Errors
-    /// Where there is no such webhook or message, too many wait, or it could not be decided.
+    /// Fails if the webhook or message does not exist, too many redeliveries are pending, or the command could not be decided.
     pub async fn replay_message(
         &self,
         admin: &Admin,
@@ -230,7 +230,7 @@ impl Service {
     /// Queues a test message and returns its id.
     ///
     /// # Errors
-    /// Where there is none, it is switched off, or it could not be decided.
+    /// Fails if the webhook does not exist or is switched off, or the command could not be decided.
     pub async fn ping_webhook(
         &self,
         admin: &Admin,
@@ -298,8 +298,8 @@ impl Service {
         found.map(Some).ok_or_else(unknown)
     }
 
-    /// What there is to deliver now, one item a webhook: at most `messages` messages, found among at most `records` records
-    /// behind its cursor, or behind where it was looked before.
+    /// Returns the pending deliveries, one item for each webhook. An item has at most `messages` messages, found among at most
+    /// `records` records after the webhook's cursor or after the end of the previous scan.
     pub(crate) fn due_webhooks(
         &self,
         looked: &Looked,
@@ -423,7 +423,7 @@ mod tests {
     use mesto_booking::webhooks::{MAX_ATTEMPTS, MAX_RETRY_MS};
 
     #[test]
-    fn each_try_waits_longer_than_the_one_before_and_all_of_them_more_than_a_day() {
+    fn retry_delays_grow_and_total_more_than_a_day() {
         let waits: Vec<u64> = (0..MAX_ATTEMPTS - 1)
             .map(|tries| retry_in_ms(tries, 0))
             .collect();

@@ -4,17 +4,16 @@
 //! look: which webhooks, what behind their cursors ─ a round for each, at once ─ propose how far it has come ─ again
 //! ```
 //!
-//! Rounds of different webhooks know nothing of each other, so a receiver that hangs holds up its own webhook alone. Within a
-//! round one message goes after the other, and the first that is not taken ends it: so a webhook's messages arrive in the
-//! order of the ledger. At most one round of a webhook is under way on a node, and there are few webhooks, which bounds what
-//! is under way at all.
+//! Rounds of different webhooks are independent, so a hung receiver delays only its own webhook. A round sends messages one at
+//! a time and ends at the first failure, so a webhook's messages arrive in ledger order. A node runs at most one round for each
+//! webhook, and there are few webhooks, which bounds the total work.
 //!
-//! Everything is delivered at least once: the cursor moves on only behind what was taken. It is delivered twice when a leader
-//! dies after a receiver took something and before that was decided, at most `ROUND_MESSAGES` of each webhook, under the
-//! same `webhook-id`. The other order would lose them, and nobody would know.
+//! Delivery is at least once: the cursor advances only past accepted messages. If a leader dies after a receiver accepted
+//! messages but before the cursor was committed, at most `ROUND_MESSAGES` for each webhook are delivered twice, with the same
+//! `webhook-id`. Advancing the cursor first would lose them silently.
 //!
-//! How often something was tried is in the state, so a new leader does not begin anew; only that a round could not be decided
-//! is a node's own knowledge, after which it waits `UNDECIDED` before the next.
+//! The number of attempts is in the state, so a new leader does not start over. Only the node itself knows that a round could
+//! not be decided, after which it waits `UNDECIDED` before the next.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -39,13 +38,13 @@ use crate::{Context, Failure, Service, entropy::random};
 const ROUND_MESSAGES: usize = 16;
 /// The most records that are looked at for them.
 const ROUND_RECORDS: usize = 256;
-/// The longest that a round goes on delivering.
+/// The maximum time that a round spends delivering.
 const ROUND_TIME: Duration = Duration::from_secs(2);
 /// How many log entries that hold nothing for a webhook are passed before that is worth an entry of the log.
 const QUIET_ENTRIES: u64 = 4_096;
-/// How long a new leader waits for what the old one has done.
+/// How long a new leader waits for the old leader's results.
 const TAKEOVER: Duration = Duration::from_secs(1);
-/// How often a node looks whether it leads, and whether it is time to try something again.
+/// How often a node checks whether it leads, and whether a retry is due.
 const LOOK: Duration = Duration::from_millis(500);
 /// The least time between two looks.
 const PAUSE: Duration = Duration::from_millis(50);
@@ -57,8 +56,8 @@ pub struct Dispatcher {
     pub client: Arc<dyn WebhookClient>,
 }
 
-/// A round that has ended: whose, and up to where there is nothing for a cursor that stands there; `None` if it could not
-/// be decided.
+/// The result of a round: its webhook, and the range in which the cursor has nothing to deliver, or `None` if the result could
+/// not be decided.
 type Ended = (WebhookId, Option<Reach>);
 
 /// The dispatcher's state while its node leads.
@@ -70,7 +69,7 @@ struct Memory {
 }
 
 impl Dispatcher {
-    /// Goes on until told to stop; what is under way then is finished first.
+    /// Runs until it is stopped, and finishes the work in progress before returning.
     pub async fn run(self, mut stop: watch::Receiver<bool>) {
         let mut applied = self.service.replica().applied();
         let mut rounds = JoinSet::<Ended>::new();
@@ -84,7 +83,7 @@ impl Dispatcher {
                 if since.elapsed() >= TAKEOVER
                     && let Err(failure) = self.begin(&mut rounds, &mut memory, &stop).await
                 {
-                    // Leadership has gone, or the cluster is busy: the next look tells.
+                    // Leadership was lost or the cluster is busy; the next poll will show which.
                     tracing::debug!(?failure, "cannot read the due webhook deliveries");
                 }
             } else {
@@ -104,7 +103,7 @@ impl Dispatcher {
                 _ = stop.changed() => {}
             }
         }
-        // What was delivered must be decided by the one who knows it.
+        // Let running rounds finish, because only this node can record their deliveries.
         while rounds.join_next().await.is_some() {}
     }
 
@@ -118,7 +117,7 @@ impl Dispatcher {
         if !self.service.has_webhooks()? {
             return Ok(());
         }
-        // What another leader has decided must be in what is looked at.
+        // The read must include the decisions of earlier leaders.
         let deadline = Duration::from_millis(self.service.limits().read_ms);
         self.service.replica().read_barrier(deadline).await?;
         memory.rests.retain(|_, until| *until > Instant::now());
@@ -147,7 +146,7 @@ impl Memory {
     /// Notes how a round ended; `None` where it panicked.
     fn note(&mut self, ended: Option<Ended>) {
         let Some((hook, came)) = ended else {
-            // A round that panicked names no webhook: begin all anew, but not at once.
+            // A round that panicked does not identify its webhook, so restart all rounds after a pause.
             let until = Instant::now() + UNDECIDED;
             let broken = std::mem::take(&mut self.under_way);
             self.rests
@@ -167,7 +166,7 @@ impl Memory {
     }
 }
 
-/// Delivers what is due for one webhook, in order, and says how far it has come.
+/// Delivers one webhook's due messages in order, and reports its progress.
 async fn round(
     service: &Service,
     client: &dyn WebhookClient,

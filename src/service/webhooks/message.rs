@@ -22,9 +22,9 @@ pub struct Signed {
     pub signature: String,
 }
 
-/// The payload for an event: the same for every attempt. `user` is whom it concerns.
+/// The payload for an event: the same for every attempt. `user` is the user that it concerns.
 ///
-/// Times are in UTC, since a space may get another time zone between two tries.
+/// Times are in UTC, since a space may get another time zone between two attempts.
 #[must_use]
 pub fn write(event: &Event, user: Option<UserId>) -> String {
     let utc = "UTC".parse().expect("UTC is the name of a time zone");
@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[test]
-    fn a_body_says_what_was_done_to_what_and_by_whom() {
+    fn body_names_the_action_its_object_and_its_actor() {
         let (from, to) = (1_772_521_200_000, 1_772_524_800_000);
         let booked = event(EventKind::Booked {
             booking: BookingId::from_number(7 << 16),
@@ -125,9 +125,9 @@ mod tests {
         );
     }
 
-    /// What is expected was computed with Python's `hmac` and `blake3`, not with this.
+    /// The expected values were computed independently, with Python's `hmac` and `blake3`.
     #[test]
-    fn a_signature_is_the_one_of_the_convention() {
+    fn signature_follows_standard_webhooks() {
         let key = KeySecret::new([7; 32]);
         let secret = SigningSecret::of(&key, WebhookId::from_number(9 << 16), 1);
         let other = SigningSecret::of(&key, WebhookId::from_number(9 << 16), 2);
@@ -137,7 +137,7 @@ mod tests {
         assert_eq!(secret_text(&secret), GOLDEN_SECRET);
         assert_eq!(first, GOLDEN_SIGNATURE);
         assert!(second.starts_with("v1,") && second != first);
-        // What receivers hold is what signs.
+        // The secret that receivers hold is the signing key itself.
         let encoded = secret_text(&secret).replace("whsec_", "");
         let decoded = STANDARD.decode(encoded).expect("Base64");
         assert_eq!(decoded, secret.expose());

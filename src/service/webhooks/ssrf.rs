@@ -1,9 +1,9 @@
 //! SSRF protection: which addresses a webhook may call.
 //!
-//! Whoever may make a webhook must not get to talk, through it, to what only the node can reach: the machine itself, the
-//! network it stands in, the metadata service of a cloud. So by default only addresses of the public Internet are called, and
-//! an operator names the networks that may be called beside these. An address that carries another one inside (mapped,
-//! translated, tunnelled) is judged by what it would reach: the mapped form by the address inside, all others not at all.
+//! A user who can create a webhook must not be able to use it to reach hosts that only the node can reach: the machine itself,
+//! its local network, or a cloud's metadata service. By default only public Internet addresses are called, and an operator
+//! lists any other allowed networks. Some addresses embed another address (mapped, translated, tunnelled). A mapped address is
+//! judged by the embedded address, and the other forms never count as public.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
@@ -12,8 +12,8 @@ use url::{Host, Url};
 
 use crate::network::Network;
 
-/// IPv4 networks that are not the public Internet (the IANA registry of special-purpose addresses, multicast, and what
-/// is reserved).
+/// IPv4 networks that are not the public Internet (the IANA registry of special-purpose addresses, multicast, and reserved
+/// ranges).
 const SPECIAL_4: [Ipv4Net; 15] = [
     Ipv4Net::new_assert(Ipv4Addr::new(0, 0, 0, 0), 8),
     Ipv4Net::new_assert(Ipv4Addr::new(10, 0, 0, 0), 8),
@@ -45,15 +45,15 @@ const SPECIAL_6: [Ipv6Net; 4] = [
 /// Global unicast: every public IPv6 address is in here.
 const GLOBAL_6: Ipv6Net = Ipv6Net::new_assert(Ipv6Addr::new(0x2000, 0, 0, 0, 0, 0, 0, 0), 3);
 
-/// Whether an address may be called for a webhook: over TLS all of the public Internet, and what the operator has named.
+/// Whether a webhook may call an address: any public address over TLS, or any address in a network that the operator allows.
 #[must_use]
 pub fn may_call(allowed: &[Network], scheme: &str, address: IpAddr) -> bool {
     let is_named = allowed.iter().any(|network| network.contains(address));
     is_named || (scheme == "https" && is_public(address))
 }
 
-/// Whether there is any address under which a webhook could be called. What a name leads to is found out at each delivery, so
-/// a name will do wherever some address would.
+/// Whether a webhook's URL could ever be called. A host name is resolved at each delivery, so it is accepted if some address
+/// would be.
 #[must_use]
 pub fn could_ever_call(allowed: &[Network], url: &Url) -> bool {
     let may = |address: IpAddr| may_call(allowed, url.scheme(), address);
@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_known_beforehand_what_can_never_be_called() {
+    fn uncallable_url_is_detected_in_advance() {
         let could = |allowed: &[&str], url: &str| {
             let networks = allowed.iter().map(|text| text.parse().expect("a network"));
             let networks: Vec<Network> = networks.collect();

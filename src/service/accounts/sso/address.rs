@@ -32,7 +32,7 @@ impl NoAddress {
 }
 
 impl Claims {
-    /// The claim that the ID token lacks to decide about the address by itself.
+    /// Returns the claim that the ID token lacks for a decision about the address.
     pub(super) fn lacks_for_address(&self, is_trusted: bool) -> Option<&'static str> {
         if !self.id_token[EMAIL].is_string() {
             return Some(EMAIL);
@@ -71,7 +71,7 @@ impl Claims {
     }
 }
 
-/// The claim of a set that says whether its address is verified, and what it says.
+/// Returns the name and value of the claim that says whether the address is verified.
 fn verification(claims: &Value) -> Option<(&'static str, bool)> {
     let mut names = [VERIFIED, DOMAIN_VERIFIED].into_iter();
     let name = names.find(|name| !claims[name].is_null())?;

@@ -22,7 +22,7 @@ pub(super) struct Claims {
 }
 
 impl Claims {
-    /// A claim that decides something, and that the userinfo endpoint must be asked for.
+    /// Returns a claim that affects a decision and must be fetched from the userinfo endpoint.
     pub(super) fn lacking<'a>(&self, settings: &'a ProviderSettings) -> Option<&'a str> {
         let mut mapped = settings.role_claim.iter().chain(&settings.plan_claim);
         let mapped = mapped.find(|path| self.claim(path).is_none() && !self.is_withheld(path));

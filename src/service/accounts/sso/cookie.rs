@@ -24,7 +24,7 @@ pub struct Started {
     /// The source of the state, the nonce and the PKCE verifier.
     pub(super) seed: [u8; 32],
     pub(super) expires_at_ms: u64,
-    /// What the provider has said, once it has.
+    /// The provider's assertion, once it has been received.
     pub(super) assertion: Option<Assertion>,
 }
 

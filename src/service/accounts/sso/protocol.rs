@@ -42,7 +42,7 @@ type Client = CoreClient<
     EndpointMaybeSet,
 >;
 
-/// What went wrong with a provider, for administrators. It holds no secret, code or token.
+/// An error from a provider, for administrators. It holds no secret, code or token.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
 pub struct ProviderError(String);
@@ -198,7 +198,7 @@ impl ProviderClient {
         }
     }
 
-    /// Where the browser goes to sign in.
+    /// Returns the URL to which the browser is sent to sign in.
     pub(super) async fn authorization_url(
         &self,
         settings: &ProviderSettings,

@@ -267,7 +267,7 @@ impl Service {
         })
     }
 
-    /// Removes the identities of a user, by id or email, so that the next sign-in links the account anew.
+    /// Removes the identities of a user, by id or email, so that the next sign-in links the account again.
     pub async fn unlink_identities(
         &self,
         admin: &Admin,

@@ -57,7 +57,7 @@ pub enum Stopped {
     /// The sign-in needs an address, and the claims give none.
     NoAddress(NoAddress),
     Denied(Denial),
-    /// The account has two-factor authentication; the sign-in goes on with a code.
+    /// The account has two-factor authentication; the sign-in continues with a code.
     CodeNeeded,
     Failed(Failure),
 }

@@ -36,7 +36,7 @@ const FILLERS: &str = "t at of st nd rd th г года в um uhr de à den dem d
     lun mié mie jue vie sáb sab dom lunes martes miércoles miercoles jueves viernes sábado sabado domingo \
     mer jeu ven sam dim lundi mardi mercredi jeudi vendredi samedi dimanche";
 
-/// What a cell says.
+/// The date, time and offset parsed from a cell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Written {
     pub(super) day: Option<Day>,

@@ -131,7 +131,7 @@ fn tidy(text: &[u8], separator: u8) -> Result<(Vec<u8>, Vec<u32>), FileError> {
                 Quoted
             }
             (AfterQuote, b'"') => Quoted,
-            // What looked like the closing quote opens a cell of a later row.
+            // The apparent closing quote actually opens a cell of a later row.
             (AfterQuote, _) if spans_lines && byte != b' ' => {
                 return Err(FileError::UnclosedQuote { row });
             }

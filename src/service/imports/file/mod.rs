@@ -31,10 +31,10 @@ pub const MAX_FILE_BYTES: usize = 20 << 20;
 /// Rows below the header that are not empty.
 pub const MAX_ROWS: usize = 200_000;
 pub const MAX_COLUMNS: usize = 256;
-/// What an XLSX file may unpack to.
+/// The maximum unpacked size of an XLSX file.
 pub const MAX_UNPACKED_BYTES: usize = 160 << 20;
 
-/// What a file lists.
+/// The kind of records in a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Kind {
     Members,
@@ -79,7 +79,7 @@ impl Kind {
     }
 }
 
-/// What a column holds.
+/// The field that a column holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Field {
     Email,
@@ -197,7 +197,7 @@ impl DateOrder {
     }
 }
 
-/// What the administrator says about a file.
+/// The administrator's options for reading a file.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Options {
     pub date_order: Option<DateOrder>,
@@ -297,7 +297,7 @@ pub struct BookingRow {
     pub space: Option<String>,
 }
 
-/// What an export writes for a guest whose name has been erased.
+/// The value that an export writes for a guest whose name has been erased.
 pub(crate) const UNNAMED_GUEST: &str = "yes";
 
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -40,7 +40,7 @@ fn descriptions(field: Field) -> &'static str {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Remark {
     pub(super) zone: Option<TimeZone>,
-    /// It says that the times are the space's.
+    /// Whether the remark says that the times are in the space's time zone.
     pub(super) is_local: bool,
     pub(super) order: Option<DateOrder>,
     pub(super) is_unclear: bool,

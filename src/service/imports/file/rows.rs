@@ -45,7 +45,7 @@ const KINDS: [(DeskKind, &str); 3] = [
 /// Yes and no in the column of guests. The lists of statuses will not do: they have names, such as Nan.
 const IS_GUEST: &str = "yes true 1 x ✓ да ja sí oui";
 const IS_NO_GUEST: &str = "no false 0 - – — none null n/a нет nein non";
-/// What a formula leaves in its cell when it fails.
+/// The error values that a failed formula leaves in its cell.
 const FORMULA_ERRORS: &str =
     "#N/A #REF! #VALUE! #NAME? #DIV/0! #NUM! #NULL! #Н/Д #ССЫЛКА! #ЗНАЧ! #ИМЯ?";
 

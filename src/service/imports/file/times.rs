@@ -27,7 +27,7 @@ pub(super) const FIELDS: [Field; 7] = [
     Field::Time,
 ];
 
-/// The order that the dates of the whole file show. If no date depends on it, either will do.
+/// Infers the order of day and month from all dates in the file. If no date depends on it, either order is returned.
 fn date_order(contents: &Contents) -> Result<DateOrder, FileError> {
     let columns: Vec<usize> = FIELDS
         .iter()
@@ -135,7 +135,7 @@ impl Spelling {
 const START: [Field; 4] = [Field::StartTime, Field::Start, Field::Date, Field::Time];
 const END: [Field; 4] = [Field::EndTime, Field::End, Field::EndDate, Field::Time];
 
-/// What the columns of a start or of an end say together.
+/// The combined values of the columns for a start or an end.
 #[derive(Default)]
 struct Parts {
     date: Option<Date>,

@@ -181,7 +181,7 @@ pub(super) fn key(cell: &str) -> String {
         .collect()
 }
 
-/// Where a key is in a list of keys with spaces between them.
+/// Returns the position of a key in a space-separated list of keys.
 pub(super) fn position(list: &str, key: &str) -> Option<usize> {
     list.split_ascii_whitespace().position(|name| name == key)
 }

@@ -48,7 +48,7 @@ impl Default for LayoutCache {
     }
 }
 
-/// What a space takes in memory, in bytes; by and large.
+/// Estimates the memory that a space uses, in bytes.
 #[derive(Clone)]
 struct Cost;
 
@@ -120,8 +120,8 @@ impl Service {
         .await
     }
 
-    /// Whether not all spaces keep the same time, as this node knows them. Pages ask that of each time that they show, so the
-    /// answer is cached like a layout.
+    /// Whether the spaces on this node differ in their local time. Pages check this for every time that they show, so the
+    /// result is cached like a layout.
     pub fn has_time_zones(&self, is_stranger: bool) -> Result<bool, Failure> {
         let indexed = self.read_local(|view| {
             let changed = query::layouts_changed_at(view.store);
@@ -180,7 +180,7 @@ impl Service {
         }
         let space = query::space(view.store, id).filter(|space| !space.is_archived())?;
         let whole = Arc::new(whole(view.store, space));
-        // Not every store tells when layouts changed, and then nobody could tell when to forget it.
+        // Not every store reports when layouts changed, and without that the cache could not be invalidated.
         if changed.is_some() {
             let cached = (Arc::clone(&whole), view.index);
             self.layouts.spaces.lock().insert(id, cached);

@@ -1,6 +1,6 @@
 //! The checks of a space's document before its first command, so that a limit does not leave half a space.
 //!
-//! They repeat what the state machine would say to each step. Only somebody else's change in between can still stop one.
+//! The checks repeat the state machine's checks of each step, so only a concurrent change can still make a step fail.
 
 use mesto_booking::{
     Command, Refusal,

@@ -1,13 +1,13 @@
 //! Creating or updating a whole space from a document.
 //!
-//! A whole space is put in several commands: the space, each hall, the desks page by page. Each is a step towards what
-//! the document says and none undoes another, so a document that was interrupted is finished by putting it again; what
-//! is already as it should be is not proposed. A document of which a later step would be refused is refused before the first.
+//! A whole space is put in several commands: the space, each hall, and the desks page by page. Each step moves towards the
+//! document and none undoes another, so putting an interrupted document again completes it. Steps that would change nothing are
+//! not proposed. If a later step would be refused, the document is refused before the first.
 //!
-//! That names are unique is for the state machine to keep, since what was read here may be old when a step is decided: a
-//! step that would make what someone else has just made is refused, and it is looked for and put again. With a client's
-//! key each step has a key derived from it, by what the step is and which attempt, so that a retry gets each step's
-//! first answer. A step that had nothing to do is not remembered.
+//! The state machine enforces unique names, because the state read here may be stale when a step is decided. A step that would
+//! duplicate a concurrently created item is refused; the item is then looked up and the step repeated. With a client's key,
+//! each step gets a key derived from that key, the step and the attempt, so that a retry gets each step's first reply. A step
+//! that had nothing to do is not stored.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,20 +32,20 @@ use crate::{
     spaces::names::{NAME_RETRIES, have_names_changed, resolve_halls},
 };
 
-/// How often one step is put again because someone else had just made what it was to make.
+/// How often one step is repeated because its item was created concurrently.
 const ATTEMPTS: u8 = 8;
 
 /// A space as it should be.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SpacePlan {
     pub details: SpaceDetails,
-    /// What the plan does not say: of a space that is there already, it stays.
+    /// The settings that the plan omits. An existing space keeps its values for them.
     pub left_out: BTreeSet<Setting>,
     /// Halls to make or change, by name.
     pub halls: Vec<HallPlan>,
 }
 
-/// What a plan of a space may leave out.
+/// A setting that a plan of a space may omit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Setting {
     SlotMinutes,
@@ -76,7 +76,7 @@ pub struct HallPlan {
 pub struct ZonePlan {
     /// Unique in the hall.
     pub name: Name,
-    /// What it is for.
+    /// The zone's purpose.
     pub kind: Slug,
     /// Its own rules: these, and no others that it may have now.
     pub rules: ZoneRules,
@@ -87,7 +87,7 @@ pub struct ZonePlan {
 pub struct DeskPlan {
     /// Unique in the hall.
     pub label: Label,
-    /// Where its middle is.
+    /// The position of the desk's centre on the hall's plan.
     pub at: Point,
     /// Degrees clockwise.
     pub rotation_degrees: u16,
@@ -100,7 +100,7 @@ pub struct DeskPlan {
 }
 
 impl SpacePlan {
-    /// What the space is to be, given what it is.
+    /// Returns the space's new details, filling omitted settings from the present ones.
     fn details(&self, present: Option<&SpaceDetails>) -> SpaceDetails {
         let mut details = self.details.clone();
         let Some(present) = present else {
@@ -131,7 +131,7 @@ impl HallPlan {
             .try_for_each(|desk| desk.draft(None, None).validate(&self.plan))
     }
 
-    /// What to send, given what is there: zones that the plan leaves out stay, with their rules.
+    /// Builds the draft to propose from the existing hall. Zones that the plan omits stay, with their rules.
     pub(super) fn draft(
         &self,
         hall: Option<&Hall>,
@@ -193,11 +193,11 @@ impl DeskPlan {
 }
 
 impl Service {
-    /// Makes a space what the plan says; answers whether it is new.
+    /// Creates or updates a space to match the plan, and returns whether the space is new.
     ///
     /// # Errors
-    /// The first step that was refused, or whose outcome is not known; [`Failure::After`] where a step before it was
-    /// done. Putting the same plan again goes on from there.
+    /// Returns the failure of the first step that was refused or has an unknown outcome, in [`Failure::After`] if an earlier
+    /// step succeeded. Putting the same plan again resumes from there.
     pub async fn put_space(
         &self,
         admin: &Admin,
@@ -275,8 +275,8 @@ impl<'a> Work<'a> {
         }
     }
 
-    /// The space itself, and whether it is new. With a client's key it is always proposed: that binds the key to the
-    /// whole request, and tells a retry what the first try was told.
+    /// Puts the space itself, and returns whether it is new. With a client's key the command is always proposed, which binds
+    /// the key to the whole request and gives a retry the first attempt's reply.
     async fn put_details(&mut self, plan: &SpacePlan) -> Result<(SpaceId, bool), Failure> {
         let slug = plan.details.slug.as_str();
         let mut attempt = 0_u8;
@@ -373,7 +373,7 @@ impl<'a> Work<'a> {
             Some(hall) if is_as_drafted(hall, whole, &draft) => hall.id,
             _ => {
                 let (id, put) = self.send_hall(whole, hall, draft, attempt).await?;
-                // The planned zones come first in every draft, so this holds for the answer to an earlier try too.
+                // The planned zones come first in every draft, so this holds for the reply to an earlier attempt too.
                 let names = planned.zones.iter().map(|zone| zone.name.clone());
                 zones.extend(names.zip(put));
                 id
@@ -492,7 +492,7 @@ impl<'a> Work<'a> {
     }
 }
 
-/// Whether someone else has made what was to be made: then it is there to be changed, and a new look finds it.
+/// Whether the item was created concurrently, in which case a new read finds it and it can be updated.
 fn was_made_meanwhile(failure: &Failure) -> bool {
     matches!(
         failure,
@@ -503,7 +503,7 @@ fn was_made_meanwhile(failure: &Failure) -> bool {
     )
 }
 
-/// The space that was put, and whether that made it: what an entry makes has the entry's index in its id.
+/// Returns the space that was put, and whether this proposal created it. An id contains the index of the entry that created it.
 fn space_of(proposed: &Proposed) -> Result<(SpaceId, bool), Failure> {
     match proposed.outcome {
         Outcome::Space { id, .. } => Ok((id, id == SpaceId::assigned(proposed.index, 0))),

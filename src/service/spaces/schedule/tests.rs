@@ -141,7 +141,7 @@ fn an_opening_in_an_hour_that_does_not_exist_begins_after_it() {
 }
 
 #[test]
-fn rule_three_is_decided_in_its_order() {
+fn grid_rules_are_checked_in_order() {
     let space = space("Europe/Moscow", &[(8 * 60, 22 * 60)], 60, &["2026-11-24"]);
     // Moscow is three hours ahead of UTC all year.
     assert_eq!(
@@ -217,7 +217,7 @@ fn the_window_and_the_week_begin_at_local_midnights() {
 }
 
 #[test]
-fn an_end_that_is_left_out_is_that_of_the_slot() {
+fn omitted_end_defaults_to_the_end_of_the_slot() {
     let space = space("Europe/Moscow", &[(8 * 60, 22 * 60)], 90, &[]);
     let schedule = Schedule::of(&space).expect("a known zone");
     assert_eq!(
@@ -231,7 +231,7 @@ fn an_end_that_is_left_out_is_that_of_the_slot() {
 }
 
 #[test]
-fn the_clock_shows_the_same_on_another_date() {
+fn local_time_is_kept_on_another_date() {
     for (zone, moment, on, expected) in [
         (
             "Europe/Moscow",
@@ -276,7 +276,7 @@ fn the_clock_shows_the_same_on_another_date() {
             "2026-03-09",
             Some("2026-03-09T13:00:00Z"),
         ),
-        // Half an hour only: ten past two is not there, and the clock goes on at half past.
+        // The gap is only half an hour: 02:10 does not exist, and the clock resumes at 02:30.
         (
             "Australia/Lord_Howe",
             "2026-09-01T15:40:00Z",
@@ -306,7 +306,7 @@ fn the_clock_shows_the_same_on_another_date() {
 }
 
 #[test]
-fn an_interval_ends_when_the_clock_shows_the_same() {
+fn interval_ends_at_the_same_local_time() {
     for (zone, (starts, ends), on, expected) in [
         // Midnight to six, on the nights of both changes and between them.
         (
@@ -352,7 +352,7 @@ fn an_interval_ends_when_the_clock_shows_the_same() {
 }
 
 #[test]
-fn only_zones_that_exist_are_known_and_by_their_own_spelling() {
+fn only_existing_zones_are_known_in_canonical_spelling() {
     let known = |name: &str| {
         let zone = known_zone(&name.parse().expect("well formed"));
         zone.map(|zone| zone.to_string())

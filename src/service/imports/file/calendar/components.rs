@@ -33,7 +33,7 @@ impl Calendar {
         self.method == "CANCEL"
     }
 
-    /// Whether its events are answers or proposals (RFC 5546, section 3.2).
+    /// Whether its events are replies or proposals (RFC 5546, section 3.2).
     pub(super) fn is_answer(&self) -> bool {
         ["REPLY", "REFRESH", "COUNTER", "DECLINECOUNTER"].contains(&&*self.method)
     }

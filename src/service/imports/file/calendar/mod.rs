@@ -68,7 +68,7 @@ pub(super) fn read(text: &str, problems: &mut BTreeMap<u32, Problem>) -> Result<
         } else {
             versions.replaced(&event).and_then(|it| event.times(it))
         };
-        // The code as a status keeps a downloaded row refused until somebody has corrected it.
+        // The code as a status keeps a downloaded row refused until the user has corrected it.
         let (times, status) = match times {
             Ok(times) if versions.is_series_cancelled(&event) => (times, "cancelled"),
             Ok(times) => (times, event.status()),

@@ -1,4 +1,4 @@
-//! Measuring what an XLSX file unpacks to, before the library reads it.
+//! Measures the unpacked size of an XLSX file before the library reads it.
 
 use std::io::{self, Cursor, Read};
 
@@ -11,7 +11,8 @@ const MAX_PARTS: usize = 2_000;
 /// The library keeps a sheet's merged ranges in memory.
 const MAX_MERGES: usize = 1_000_000;
 
-/// What some parts of a workbook may still unpack to. Tags are counted too, since each costs more than its bytes.
+/// The remaining limit on the unpacked size of some parts of a workbook. Tags are counted too, since each costs more than its
+/// bytes.
 struct Budget {
     bytes: usize,
     tags: usize,
@@ -89,7 +90,7 @@ pub(super) fn measure(bytes: &[u8]) -> Result<Counter, FileError> {
     Ok(counter)
 }
 
-/// Counts what all sheets have, in XML that comes in chunks.
+/// Counts the contents of all sheets, from XML that arrives in chunks.
 #[derive(Default)]
 pub(super) struct Counter {
     last_bytes: u64,

@@ -20,7 +20,7 @@ const MAX_HEAD_CELLS: usize = 100_000;
 /// Excel allows 32,767 characters in a cell.
 const MAX_CELL_BYTES: usize = 128 << 10;
 
-/// What is known about a sheet before its cells are read. Positions are a row and a column, from 0.
+/// The structure of a sheet, known before its cells are read. Positions are a row and a column, from 0.
 #[derive(Default)]
 pub(super) struct Layout {
     /// The last row of each merged range, by the position of its first cell.
