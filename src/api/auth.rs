@@ -36,7 +36,7 @@ pub struct Anyone(pub Viewer);
 #[derive(Debug, Clone, Copy)]
 pub struct Administrator(pub Admin);
 
-/// Whoever holds the operator's token, and nobody else.
+/// A caller authenticated by the operator's token. No other token is accepted.
 #[derive(Debug, Clone, Copy)]
 pub struct Operator;
 
@@ -244,7 +244,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_bearer_token_stands_alone() {
+    fn bearer_header_holds_exactly_one_token() {
         let token = |values: &[&str]| {
             let line = |value: &&str| {
                 (

@@ -61,7 +61,7 @@ pub(super) fn base() -> Document {
     document
 }
 
-/// The document, with what all operations have in common.
+/// Completes the document with the parts that all operations share.
 pub(super) fn complete(document: Document) -> String {
     let mut document = serde_json::to_value(document)
         .expect("the document holds nothing but texts, numbers and maps");
@@ -85,8 +85,8 @@ pub(super) fn complete(document: Document) -> String {
     document.to_string()
 }
 
-/// Lists refer to what they are of, instead of describing it once more: to a generated client a booking is then the same type in
-/// a list and by itself.
+/// Makes lists refer to their item schema instead of repeating it, so that a generated client uses one type for a booking, in a
+/// list or alone.
 fn name_items(schemas: &mut Value) {
     let names = schemas.as_object().into_iter().flat_map(Map::keys);
     let items: Vec<String> = names
@@ -241,13 +241,13 @@ fn only_reads(path: &str, method: &Method) -> bool {
     *method == Method::GET || READS_BY_POST.contains(&path)
 }
 
-/// Whether a call takes the parameters that say how fresh a response must be. A stream of events begins with what is true now.
+/// Whether a call takes the consistency parameters. An event stream starts from the current state.
 fn takes_consistency(path: &str, method: &Method) -> bool {
     is_api(path) && only_reads(path, method)
 }
 
-/// Whether the response to a write is remembered under its key. What an operator does to a cluster is in no log entry of ours,
-/// and an import is safe to repeat without a key.
+/// Whether the response to a write is stored under its idempotency key. An operator's cluster actions are not commands of the
+/// state machine, and an import is safe to repeat without a key.
 fn remembers_keys(path: &str, method: &Method) -> bool {
     let is_exempt =
         path.starts_with("/api/v1/cluster") || path.starts_with("/api/v1/admin/imports");
@@ -333,19 +333,19 @@ fn parameter(place: &str, name: &str, description: &str, schema: Value) -> Value
     json!({"in": place, "name": name, "description": description, "required": false, "schema": schema})
 }
 
-/// What an operation does with the token of a request.
+/// How an operation treats the token of a request.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Token {
     /// It needs one.
     Needed,
-    /// It needs none; but one that is sent must be good.
+    /// A token is optional, but must be valid if sent.
     Checked,
-    /// It does not look at it.
+    /// The operation ignores the token.
     Ignored,
 }
 
 fn token_of(operation: &Map<String, Value>) -> Token {
-    // An operation that says nothing is under what the whole document says.
+    // An operation without its own `security` inherits the document's.
     let Some(ways) = operation.get("security").and_then(Value::as_array) else {
         return Token::Needed;
     };

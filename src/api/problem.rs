@@ -22,7 +22,7 @@ use serde_json::{Map, Value};
 
 use crate::middleware::ResponseIndex;
 
-/// Where the codes are explained; a problem's `type` is this and `#code`.
+/// The path of the page that explains the codes. A problem's `type` is this path followed by `#code`.
 pub const PROBLEMS_PATH: &str = "/api/docs/problems";
 
 macro_rules! codes {
@@ -117,7 +117,7 @@ codes! {
     BufferRequired = "buffer_required", CONFLICT, false, "The desk needs a gap between two people's bookings";
     UserAlreadyBooked = "user_already_booked", CONFLICT, false, "There is another booking at that time";
     Conflicts = "conflicts", CONFLICT, false, "Some of these bookings are not possible, so none was made";
-    /// A part of a request stands in the way of another one.
+    /// Two parts of one request conflict.
     AlreadyInRequest = "already_in_request", CONFLICT, false, "The desk or the person is in the same request twice at that time";
     OtherSpace = "other_space", CONFLICT, false, "The desks of a group are all in one space";
     AlreadyStarted = "already_started", CONFLICT, false, "The booking has already started";
@@ -168,10 +168,10 @@ codes! {
     UpgradePending = "upgrade_pending", CONFLICT, false, "This needs an upgrade that is not finished yet";
 
     // Overload and server errors.
-    /// Too many failed tries, or emails.
+    /// Too many failed attempts or emails.
     TooManyAttempts = "too_many_attempts", TOO_MANY_REQUESTS, true, "Too many attempts";
     Overloaded = "overloaded", SERVICE_UNAVAILABLE, true, "The node is overloaded";
-    /// Nobody leads, or the leader has lost the others, or was lost before it could answer.
+    /// There is no leader, or the leader lost its quorum or failed before it could respond.
     NoLeader = "no_leader", SERVICE_UNAVAILABLE, true, "No leader of the cluster answered in time";
     /// More is due by the clock than could be done while the client waited.
     CatchingUp = "catching_up", SERVICE_UNAVAILABLE, true, "The cluster is catching up on overdue timers";
@@ -191,7 +191,7 @@ codes! {
 pub enum Outcome {
     /// Certainly nothing happened.
     NotApplied,
-    /// Nobody can say.
+    /// The outcome is unknown.
     Unknown,
 }
 
@@ -341,7 +341,7 @@ impl Problem {
         self.members.get(name)
     }
 
-    /// The problem that a status of the framework's own stands for.
+    /// Returns the problem for a status that the framework generated.
     #[must_use]
     pub fn of_status(status: StatusCode) -> Self {
         match status {
@@ -518,8 +518,8 @@ impl From<Failure> for Problem {
     }
 }
 
-/// The problem for a failure that came after something had taken effect. The codes of a cluster or node in trouble promise that
-/// nothing was changed, so they are not used; what the state machine or a check said is said, only without the promise.
+/// Returns the problem for a failure that followed a partial effect. The codes for cluster and node failures promise that
+/// nothing was changed, so they are not used. A refusal by the state machine or a check is reported, but without that promise.
 fn after(cause: Failure) -> Problem {
     match cause {
         Failure::Propose(_) | Failure::Read(_) | Failure::Control(_) | Failure::Busy => {
@@ -618,7 +618,7 @@ mod tests {
     use mesto_booking::Refusal;
 
     #[test]
-    fn nothing_is_promised_after_something_took_effect() {
+    fn failure_after_an_effect_does_not_promise_no_change() {
         let internal = || Failure::Internal("a defect");
         for (failure, code, outcome) in [
             (

@@ -57,7 +57,7 @@ pub(super) fn problem(refused: &Refused) -> Problem {
 
 /// The detail for a user who already has the desk.
 const OWN: &str = "you have this desk yourself at that time";
-/// The same where it is asked for somebody else.
+/// The same message for a request on behalf of another user.
 const THEIRS: &str = "the same person has this desk at that time";
 
 /// Whether the problem lists other desks of the hall as alternatives.

@@ -31,7 +31,7 @@ use tower::Layer;
 
 use crate::problem::Problem;
 
-/// How long to wait before accepting again, where the process has run out of what a connection needs.
+/// How long to wait before accepting again after the process has run out of resources for connections.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 
 /// How long a TLS handshake may take, unless the time for a request's header is shorter.
@@ -128,7 +128,7 @@ async fn open(
     if first == [HANDSHAKE_RECORD] {
         return Some((tls.accept(stream).await?, router));
     }
-    // Not a redirect: a client that follows it would go on sending its token in the clear, and nobody would notice.
+    // Not a redirect: a client that follows it would keep sending its token in the clear, and nobody would notice.
     let refuse = || async {
         let problem = Problem::of_status(StatusCode::BAD_REQUEST)
             .with_detail("this port speaks HTTPS, but the request was plain HTTP; use https://");

@@ -20,14 +20,14 @@ use serde::{
 /// A deserializer that reads structs from objects only, and tuples from lists of their length.
 pub(super) struct Strict<D>(pub D);
 
-/// What a value may be, beyond what its visitor says.
+/// A restriction on a value's type, in addition to those of its visitor.
 #[derive(Clone, Copy)]
 enum Shape {
     /// Whatever the visitor takes.
     Any,
     /// No list.
     Object,
-    /// A list, and nothing after what the visitor takes of it.
+    /// A list with no elements beyond those that the visitor reads.
     Whole,
     /// An object with each key once. serde would keep the last value and drop the others.
     Map,
@@ -39,7 +39,7 @@ struct Shaped<V>(V, Shape);
 /// A visitor of a choice, which is a name.
 struct Name<V>(V);
 
-/// What is nested in a list or an object.
+/// A wrapper for access to the contents of a list or an object.
 struct Nested<A>(A);
 
 /// The members of an object, and the keys that it has had so far.

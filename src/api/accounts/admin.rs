@@ -21,7 +21,7 @@ use crate::{
     wire::{Cursor, ListBody},
 };
 
-/// Which accounts, from where on.
+/// The filter and cursor of a list of accounts.
 #[derive(Debug)]
 pub(crate) struct UserQuery {
     filter: UserFilter,
@@ -145,7 +145,7 @@ pub(crate) async fn change(
 /// Give a user a role
 ///
 /// `front_desk` needs a space. The user can then see and manage that space's bookings and blocks. Anybody can register an
-/// address, so look at `email_verified` first.
+/// address, so check `email_verified` first.
 #[utoipa::path(put, path = "/api/v1/admin/users/{user}/role", tag = "admin", operation_id = "set_user_role", request_body = RoleChange,
     params(
         ("user" = String, Path, description = "The user's id or email address"),

@@ -87,9 +87,9 @@ pub(crate) async fn export(
 
 /// Erase my account
 ///
-/// Personal data, password and sessions go, upcoming bookings are cancelled; past bookings stay without a name. In a session that
-/// was opened within the last fifteen minutes. A retry with the same `Idempotency-Key` gets the same response, although nobody is
-/// signed in any more.
+/// Removes personal data, the password and sessions, and cancels upcoming bookings; past bookings stay without a name. Requires
+/// a session that was opened within the last fifteen minutes. A retry with the same `Idempotency-Key` gets the same response,
+/// although the session is closed by then.
 #[utoipa::path(delete, path = "/api/v1/me", tag = "me", operation_id = "erase_me", responses(
     (status = 204, description = "The account is erased"),
     (status = 403, description = "`sign_in_too_old`: sign in again first"),

@@ -36,7 +36,7 @@ pub(crate) async fn show(
 
 /// Change settings of the cluster
 ///
-/// What is left out stays. They apply from the log entry that changes them.
+/// Omitted settings keep their values. Changes apply from the log entry that makes them.
 #[utoipa::path(patch, path = "/api/v1/admin/settings", tag = "admin", operation_id = "change_settings", request_body = SettingsPatch,
     params(("If-Match" = Option<String>, Header, description = "Only if the settings still have this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#)),
     responses(

@@ -15,9 +15,9 @@ use crate::{
 
 /// Register
 ///
-/// Makes an account with the role of a member, or the one that the invitation gives. Whether it takes an invitation, or an address
-/// of some domain, is set for the whole cluster. A retry with the same `Idempotency-Key`, email and password gets the
-/// account that the first try made.
+/// Creates an account with the member role, or the role that the invitation gives. A cluster-wide setting decides whether an
+/// invitation or an address in certain domains is required. A retry with the same `Idempotency-Key`, email and password returns
+/// the account that the first attempt created.
 #[utoipa::path(post, path = "/api/v1/users", tag = "accounts", security(()), request_body = NewUser, responses(
     (status = 201, description = "The account", body = UserBody),
     (status = 403, description = "`invitation_needed`, `invite_invalid`, `email_domain_refused`"),
@@ -43,9 +43,9 @@ pub(crate) async fn register(
 
 /// Sign in
 ///
-/// Opens a session. Where the account has a second factor, `code` is needed too: one of the authenticator app, or a recovery
-/// code; each is good once. The `User-Agent` is stored with the session. A retry with the same `Idempotency-Key` gets the same
-/// session, as long as that was neither continued nor closed.
+/// Opens a session. If the account has a second factor, `code` is also required: a code from the authenticator app or a
+/// recovery code, each valid once. The `User-Agent` is stored with the session. A retry with the same `Idempotency-Key` returns
+/// the same session, unless it has been refreshed or closed.
 #[utoipa::path(post, path = "/api/v1/sessions", tag = "accounts", security(()), request_body = Credentials, responses(
     (status = 201, description = "The session with its tokens", body = SessionBody),
     (status = 401, description = "`bad_credentials`, whichever of the two is wrong; `second_factor_required`; `code_rejected`"),

@@ -23,8 +23,9 @@ use crate::{
 
 /// Every booking
 ///
-/// Each with its user. A front desk must name its space. Newest first, with the cancelled ones; or, of one space, by start, those
-/// that hold a desk. A page may hold fewer than `limit`, even none, though more follow: go by `next_cursor`.
+/// Lists bookings with their users. A front desk must name its space. The order is newest first, including cancelled bookings;
+/// within one space it may be by start, including only bookings that hold a desk. A page may have fewer than `limit` items, or
+/// none, even if more follow: rely on `next_cursor`.
 #[utoipa::path(get, path = "/api/v1/admin/bookings", tag = "admin", operation_id = "list_all_bookings",
     params(
         ("space" = Option<String>, Query, description = "Of this space, by id or slug; needed with `order=start`", min_length = 1),
@@ -124,8 +125,8 @@ impl Parameters for BookingList {
 
 /// Cancel many bookings
 ///
-/// Those of a space that overlap an interval and have not started, at most 100 at once: where `more` is true, ask again with
-/// `starts_at` set to `resume_at`. Their users receive the notice. Cancellation deadlines do not apply.
+/// Cancels the bookings of a space that overlap an interval and have not started, at most 100 at once: if `more` is true,
+/// repeat the request with `starts_at` set to `resume_at`. Their users receive the notice. Cancellation deadlines do not apply.
 #[utoipa::path(post, path = "/api/v1/admin/bookings/cancel", tag = "admin", operation_id = "cancel_bookings", request_body = BulkCancelRequest, responses(
     (status = 200, description = "How many were cancelled", body = BulkCancelBody),
     (status = 404, description = "`not_found`: there is no such space, hall, zone or desk in it"),

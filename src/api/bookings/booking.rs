@@ -27,7 +27,7 @@ use crate::{
 
 /// Book a desk
 ///
-/// One slot, or several that follow each other. Of all who want the same desk at the same time, exactly one gets it.
+/// Books one slot or several consecutive slots. Of all requests for the same desk and time, exactly one succeeds.
 #[utoipa::path(post, path = "/api/v1/bookings", tag = "bookings", operation_id = "create_booking", request_body = BookingRequest, responses(
     (status = 201, description = "The booking", body = BookingBody),
     (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space; `guests_not_allowed`"),

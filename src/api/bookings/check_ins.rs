@@ -98,7 +98,8 @@ pub(crate) async fn check_in_at_desk(
 
 /// The check-in code of a desk
 ///
-/// It never changes. Whoever knows it can check in there without being there.
+/// The code changes only if the secret of desk codes is rotated. Anyone who knows the code can check in without being at the
+/// desk.
 #[utoipa::path(get, path = "/api/v1/admin/desks/{id}/check-in-code", tag = "admin", operation_id = "show_desk_code",
     params(("id" = String, Path, description = "The desk's id")),
     responses((status = 200, description = "The code", body = DeskCodeBody)))]
@@ -150,7 +151,7 @@ pub(crate) async fn qr(
     Ok(response)
 }
 
-/// How the client reached us, as far as a proxy before us says; nothing where it does not say.
+/// Returns the origin that the client used, from the request's and the proxy's headers, or an empty string if it is unknown.
 fn origin(headers: &HeaderMap) -> String {
     let host = host_of(headers);
     let scheme = if is_forwarded_https(headers) {

@@ -73,8 +73,7 @@ impl Parameters for WithToken {
 
 /// My calendar feed
 ///
-/// My bookings as iCalendar, for a calendar program to poll: those of the last 30 days and all to come, with
-/// those that were cancelled.
+/// My bookings as iCalendar, for a calendar program to poll: from 30 days ago onwards, including cancelled bookings.
 #[utoipa::path(get, path = "/api/v1/me/calendar.ics", tag = "me", operation_id = "show_calendar", security(()),
     params(
         ("token" = String, Query, description = "The token that `POST /me/calendar-token` gave"),
@@ -96,7 +95,7 @@ pub(crate) async fn mine(
 
 /// A desk's calendar
 ///
-/// Who has it when, and when it is blocked, as iCalendar: the last 30 days and all to come. For administrators.
+/// The desk's bookings and blocks as iCalendar, from 30 days ago onwards. For administrators.
 #[utoipa::path(get, path = "/api/v1/desks/{desk}/calendar.ics", tag = "admin", operation_id = "show_desk_calendar",
     params(
         ("desk" = String, Path, description = "The desk's id"),
@@ -122,8 +121,8 @@ pub(crate) async fn of_desk(
     Ok(calendar(&headers, &result))
 }
 
-/// The calendar, unless it is what the client has already. A program that fetches a feed every quarter of an hour gets the
-/// same text until something changes.
+/// Responds with the calendar, unless the client already has this version. A program that polls a feed gets the same text until
+/// something changes.
 fn calendar(headers: &HeaderMap, result: &Indexed<Calendar>) -> Response<Body> {
     let text = result.value.render();
     let hash = blake3::hash(text.as_bytes()).to_hex();

@@ -17,9 +17,9 @@ use crate::{
 
 /// Book several desks
 ///
-/// For oneself and for others, who are named by the addresses of their accounts: all seats, or none. Each booking is its own
-/// user's, under that user's limits. Where it cannot be done, `conflicts` lists every seat that cannot be booked: `seat` (its
-/// number from 0), `desk`, `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have.
+/// Books seats for the caller and for other users, named by email address: all seats or none. Each booking belongs to its user
+/// and counts towards that user's limits. On a refusal, `conflicts` lists every seat that cannot be booked: `seat` (its number
+/// from 0), `desk`, `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have.
 #[utoipa::path(post, path = "/api/v1/bookings/group", tag = "bookings", operation_id = "create_group", request_body = GroupRequest, responses(
     (status = 201, description = "The group", body = GroupBody),
     (status = 404, description = "`not_found`: none of the desks is there"),
@@ -83,8 +83,8 @@ pub(crate) async fn show(
 
 /// Cancel a group
 ///
-/// All of its bookings that can still be cancelled; what has started, or starts too soon, stays. For the person
-/// who made it, the front desk of the space, and administrators. Cancelling it again changes nothing.
+/// Cancels all of the group's bookings that can still be cancelled. Bookings that have started or start too soon stay. For the
+/// organiser, the space's front desk and administrators. Cancelling again changes nothing.
 #[utoipa::path(post, path = "/api/v1/bookings/groups/{id}/cancel", tag = "bookings", operation_id = "cancel_group",
     params(("id" = String, Path, description = "Its id")),
     responses(

@@ -18,9 +18,9 @@ use crate::{
 /// Create a recurring booking
 ///
 /// Every day or week, on some weekdays, until a date, at most 40 times: all occurrences, or none. Each has the same local time.
-/// Where it cannot be done, `conflicts` lists every occurrence that cannot be booked: `occurrence` (its number from 0), `desk`,
-/// `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have. To go without some of them, name
-/// their dates in `except`.
+/// On a refusal, `conflicts` lists every occurrence that cannot be booked: `occurrence` (its number from 0), `desk`,
+/// `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have. To skip occurrences, name their
+/// dates in `except`.
 #[utoipa::path(post, path = "/api/v1/bookings/series", tag = "bookings", operation_id = "create_series", request_body = SeriesRequest, responses(
     (status = 201, description = "The series", body = SeriesBody),
     (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space"),
@@ -66,8 +66,9 @@ pub(crate) async fn show(
 
 /// Cancel the rest of a series
 ///
-/// All of its bookings, or those from a moment on, that can still be cancelled; what has started, or starts too soon, stays.
-/// Cancelling it again changes nothing. A single one is cancelled like any booking. The body may be left out.
+/// Cancels the series' bookings that can still be cancelled, either all or those from a given time on. Bookings that have
+/// started or start too soon stay. Cancelling again changes nothing. A single occurrence is cancelled like any booking. The
+/// body is optional.
 #[utoipa::path(post, path = "/api/v1/bookings/series/{id}/cancel", tag = "bookings", operation_id = "cancel_series", request_body = Option<SeriesCancelRequest>,
     params(("id" = String, Path, description = "Its id")),
     responses(

@@ -69,7 +69,7 @@ impl BrandingDocument {
     }
 }
 
-/// The branding. `null` stands for the default.
+/// The branding. `null` means the default.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct BrandingBody {
     /// The name on pages and in emails.

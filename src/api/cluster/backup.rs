@@ -78,7 +78,7 @@ async fn send_chunks(control: &dyn Control, sender: &Sender<io::Result<Bytes>>) 
             Err(SendTimeoutError::Closed(_)) => return,
             Err(SendTimeoutError::Timeout(_)) => {
                 tracing::warn!("a backup was aborted because the client stopped reading");
-                // What was sent lacks its end, which a reader of the file notices.
+                // The partial file lacks its end, so a reader detects the truncation.
                 return;
             }
         }

@@ -24,7 +24,7 @@ use crate::{
 #[schema(example = json!({"mail.transport": "smtp", "mail.smtp_host": "smtp.example.com", "backup.keep_days": null}))]
 pub(crate) struct ConfigPatch(BTreeMap<String, Value>);
 
-/// The configuration, as the responding node has it.
+/// The configuration on the responding node.
 #[derive(Debug, Serialize, ToSchema)]
 pub(crate) struct ConfigBody {
     node: u64,
@@ -40,7 +40,7 @@ pub(crate) struct SettingBody {
     secret: bool,
     /// The value on this node.
     value: Value,
-    /// Where this node has it from: `default`, `cluster`, `file` or `environment`.
+    /// The source of the value on this node: `default`, `cluster`, `file` or `environment`.
     source: &'static str,
     /// Whether the cluster stores a value.
     stored: bool,
@@ -129,8 +129,8 @@ pub(crate) async fn show(
 
 /// Change the stored configuration
 ///
-/// All values are stored, or none, and take effect without a restart. The node first tries the mail server and the archive, if the
-/// change concerns them, which can take ten seconds. A secret needs a data key.
+/// All values are stored, or none, and take effect without a restart. The node first tests the mail server and the archive, if
+/// the change concerns them, which can take ten seconds. A secret needs a data key.
 #[utoipa::path(patch, path = "/api/v1/cluster/config", tag = "cluster", operation_id = "change_config", request_body = ConfigPatch, responses(
     (status = 200, description = "The configuration afterwards", body = ConfigBody),
     (status = 409, description = "`upgrade_pending`"),

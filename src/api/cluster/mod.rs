@@ -41,10 +41,10 @@ pub struct Transfer {
 pub struct NodeRequest {
     /// Never used before in this cluster.
     pub id: u64,
-    /// Where it serves clients.
+    /// The node's address for clients.
     #[schema(example = "127.0.0.1:8104")]
     pub http: String,
-    /// Where it serves its peers.
+    /// The node's address for its peers.
     #[schema(example = "127.0.0.1:8204")]
     pub peer: String,
     /// Whether it serves clients without ever voting.
@@ -56,11 +56,11 @@ pub struct NodeRequest {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NodeChange {
-    /// Where it serves clients.
+    /// The node's address for clients.
     #[serde(default)]
     #[schema(example = "127.0.0.1:8104")]
     pub http: Option<String>,
-    /// Where it serves its peers.
+    /// The node's address for its peers.
     #[serde(default)]
     #[schema(example = "127.0.0.1:8204")]
     pub peer: Option<String>,
@@ -96,7 +96,8 @@ pub struct Confirmation {
 
 /// The cluster
 ///
-/// As this node sees it at once, whatever consistency is asked for: who leads, how far each node is, which builds they run, and what is wrong.
+/// Returns this node's current view, regardless of the requested consistency: the leader, each node's progress and build, and
+/// any problems.
 #[utoipa::path(get, path = "/api/v1/cluster", tag = "cluster", operation_id = "show_cluster", responses(
     (status = 200, description = "The cluster", body = serde_json::Value, example = json!({
         "leader": 2, "term": 5, "node": 1, "format": 7, "version": "0.2.0", "formats": [6, 7], "problems": [],

@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_trusted_proxy_says_who_the_client_is() {
+    fn only_a_trusted_proxy_sets_the_client_address() {
         let trusted = ["10.0.0.0/8", "::1"].map(|text| text.parse().expect("a network"));
         let client = |connected: &str, named: &[&str]| {
             let headers = headers(&HeaderName::from_static("x-forwarded-for"), named);
@@ -123,7 +123,7 @@ mod tests {
         assert_eq!(client("1.2.3.4", &["5.6.7.8"]), "1.2.3.4");
         assert_eq!(client("10.0.0.1", &["5.6.7.8"]), "5.6.7.8");
         assert_eq!(client("::ffff:10.0.0.1", &["5.6.7.8"]), "5.6.7.8");
-        // Whatever the client itself had sent stands before its address.
+        // Addresses that the client itself sent come before its real address.
         assert_eq!(
             client("10.0.0.1", &["9.9.9.9, 5.6.7.8, 10.0.0.2"]),
             "5.6.7.8"
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn tries_are_counted_by_the_network_that_a_client_has() {
+    fn attempts_are_counted_per_client_network() {
         for (address, network) in [
             ("2001:db8:1:2:3:4:5:6", "2001:db8:1:2::"),
             ("2001:db8:1:2:ffff::1", "2001:db8:1:2::"),
@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn a_host_is_one_that_could_be() {
+    fn host_header_must_be_well_formed() {
         let host = |value: &str| host_of(&headers(&header::HOST, &[value])).map(str::to_owned);
         for good in ["desks.example:8101", "[::1]:80", &"a".repeat(255)] {
             assert_eq!(host(good).as_deref(), Some(good));

@@ -76,7 +76,7 @@ pub fn if_match(headers: &HeaderMap) -> Result<Option<u32>, Problem> {
         .and_then(|tag| tag.strip_suffix('"'))
         .filter(|tag| !tag.contains('"'));
     let inner = inner.ok_or_else(bad)?;
-    // Whatever is none of ours matches nothing: no version gets that far.
+    // A tag in another format matches nothing, because no version gets that high.
     let version = without_coding(inner.as_bytes())
         .strip_prefix(b"v")
         .and_then(|digits| str::from_utf8(digits).ok()?.parse().ok());

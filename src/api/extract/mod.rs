@@ -44,7 +44,7 @@ use crate::{
     wire::Fields,
 };
 
-/// A JSON body of the usual length, and what makes the write safe to retry.
+/// A JSON body of the usual length, with the idempotency data of the write.
 #[derive(Debug)]
 pub struct Json<T> {
     pub value: T,

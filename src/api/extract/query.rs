@@ -26,7 +26,7 @@ pub struct Query<T> {
 pub trait Parameters: Sized {
     /// Their names, and whether each may be repeated.
     const NAMES: &'static [(&'static str, bool)];
-    /// Takes them out of what was sent.
+    /// Removes these parameters from the query and parses them.
     fn take(query: &mut RawQuery) -> Result<Self, Problem>;
 }
 

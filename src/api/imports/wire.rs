@@ -17,7 +17,7 @@ use crate::{
 /// The most refused rows that a response lists.
 const PROBLEMS_MAX: usize = 1_000;
 
-/// A file as it was saved. Its format is told from its bytes.
+/// A file as it was saved. Its format is detected from its bytes.
 #[derive(Debug, ToSchema)]
 #[schema(value_type = String, format = Binary)]
 pub struct ImportFile(pub Vec<u8>);

@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 
 use crate::{accounts::wire::language::LanguageBody, webhooks::wire::WebhookBody, wire::show_utc};
 
-/// Which emails a user gets, and in which language.
+/// A user's choice of emails and their language.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NotificationsBody {
@@ -29,7 +29,7 @@ pub struct NotificationsBody {
     /// When a booking was cancelled.
     #[serde(default = "yes")]
     pub cancelled: bool,
-    /// When a desk was given away because nobody came.
+    /// Whether to email when a booking is released as a no-show.
     #[serde(default = "yes")]
     pub no_show: bool,
     /// When the user got a desk from a waitlist.
@@ -69,7 +69,7 @@ pub struct OutboxBody {
     pub token_emails_failed: u64,
     /// A page of the emails that will be retried or were given up, oldest first.
     pub items: Vec<FailedEmailBody>,
-    /// Where the next page begins.
+    /// The cursor of the next page.
     pub next_cursor: Option<String>,
     /// Webhooks whose next message could not be delivered, including those that gave up; the same on each page.
     pub webhooks: Vec<WebhookBody>,
@@ -107,7 +107,7 @@ pub struct FailedEmailBody {
     pub tried_at: String,
     /// When it is tried again; `null` if it was given up.
     pub retry_at: Option<String>,
-    /// What was wrong: `postponed`, `refused` or `malformed`.
+    /// The cause of the failure: `postponed`, `refused` or `malformed`.
     pub trouble: &'static str,
     /// The mail server's code, if it gave one.
     pub smtp_code: Option<u16>,
@@ -129,7 +129,7 @@ impl NotificationsBody {
             Topic::Held => self.held,
             Topic::HoldExpired => self.hold_expired,
             Topic::WaitEnded => self.wait_ended,
-            // Whoever wants none says so by the minutes.
+            // Reminders are turned off through `reminder_minutes`.
             Topic::Reminder => true,
         };
         let language = self.language.map(|body| body.0);

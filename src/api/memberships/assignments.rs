@@ -50,7 +50,7 @@ pub(crate) async fn release(
 
 /// Take a released desk back
 ///
-/// For all or part of its releases. Refused if somebody else has booked the desk during that time.
+/// For all or part of its releases. Refused if another user has booked the desk during that time.
 #[utoipa::path(post, path = "/api/v1/desks/{id}/take-back", tag = "bookings", operation_id = "take_back_desk", request_body = ReleaseRequest,
     params(("id" = String, Path, description = "The desk's id")),
     responses(

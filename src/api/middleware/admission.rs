@@ -61,7 +61,7 @@ pub(super) async fn admit(
     if uri.path().len() + uri.query().map_or(0, str::len) > limits::URI_BYTES {
         return Err(Problem::of_status(StatusCode::URI_TOO_LONG));
     }
-    // The server stops reading a header that goes on and on, but only somewhere beyond the limit.
+    // The server stops reading an endless header, but only some way past the limit.
     let lengths = head
         .headers
         .iter()

@@ -17,7 +17,7 @@ pub(crate) struct Document {
     bytes: Bytes,
     /// `None` if compression makes it no smaller.
     compressed: Option<Bytes>,
-    /// Weak, because it stands for the content whether or not it is compressed.
+    /// The tag is weak, because it identifies the content whether or not it is compressed.
     tag: HeaderValue,
 }
 
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_document_is_sent_as_the_client_takes_it_and_once() {
+    async fn document_uses_the_accepted_encoding_and_honours_its_etag() {
         use std::io::Read;
 
         let text = "the same again and again ".repeat(100);
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn what_does_not_shrink_stays_as_it_is() {
+    fn incompressible_body_stays_uncompressed() {
         assert!(gzip(b"x", Compression::best()).is_none());
         assert!(
             gzip(&[b'x'; 4_000], Compression::fast())

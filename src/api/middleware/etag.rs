@@ -30,7 +30,7 @@ pub(crate) fn without_coding(tag: &[u8]) -> &[u8] {
     stripped.unwrap_or(tag)
 }
 
-/// What is between the quotes of the next tag of a list, where there may be commas, and what comes after it.
+/// Splits the next tag off a list. Returns the text between its quotes, which may contain commas, and the rest of the list.
 fn next_tag(list: &[u8]) -> Option<(&[u8], &[u8])> {
     let begins = list
         .iter()
@@ -46,7 +46,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_client_knows_what_it_names() {
+    fn if_none_match_matches_the_listed_tags() {
         let known = |lines: &[&str], tag: &'static str| {
             let mut headers = HeaderMap::new();
             for line in lines {

@@ -50,7 +50,7 @@ struct Kind {
 }
 
 impl Metrics {
-    /// Registers the metrics of HTTP beside what `registry` holds already.
+    /// Adds the HTTP metrics to `registry`.
     #[must_use]
     pub fn new(mut registry: Registry) -> Self {
         let requests = Family::default();

@@ -21,7 +21,7 @@ use crate::{
     response::{Download, JsonResponse},
 };
 
-/// What is asked for, and in which form.
+/// The requested report and its output format.
 #[derive(Debug)]
 pub(crate) struct ReportQuery {
     wanted: AnalyticsQuery,
@@ -149,7 +149,7 @@ pub(crate) fn csv_asked_for(query: &mut RawQuery) -> Result<Option<bool>, Proble
 pub(crate) fn accepts_csv(headers: &HeaderMap) -> bool {
     let accept = headers.get(header::ACCEPT);
     let accept = accept.and_then(|value| value.to_str().ok()).unwrap_or("");
-    // Where no weight is said it is 1.
+    // The default weight is 1.
     let weight = |wanted: &str| {
         let weights = accept.split(',').filter_map(|kind| {
             let mut parts = kind.split(';').map(str::trim);

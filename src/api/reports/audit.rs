@@ -120,10 +120,10 @@ impl Parameters for ProofQuery {
 
 /// Verify the audit trail
 ///
-/// Every record carries the hash of itself and of the hash before it. This node recomputes them from the beginning, at most 5,000
-/// a call: go on with `next_cursor` until `complete`. Then every record is as it was written, none was left out, and the last is
-/// the one that the head names; or `broken` says where not. Store `records` and `chain` elsewhere: they reveal a ledger that was
-/// rewritten as a whole.
+/// Every record carries a hash of its content and of the previous hash. This node recomputes the hashes from the beginning, at
+/// most 5,000 a call: continue with `next_cursor` until `complete`. At that point no record has been altered or omitted, and
+/// the last is the one that the head names; otherwise `broken` gives the location of the break. Store `records` and `chain`
+/// elsewhere: they reveal a ledger that was rewritten as a whole.
 #[utoipa::path(get, path = "/api/v1/admin/audit/proof", tag = "admin", operation_id = "prove_audit_trail",
     params(("cursor" = Option<String>, Query, description = "`next_cursor` of the call before")),
     responses((status = 200, description = "How far it is proven", body = ProofBody)))]

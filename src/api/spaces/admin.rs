@@ -47,7 +47,7 @@ pub(crate) async fn list(
 
 /// Change a space
 ///
-/// Some of it; what is left out stays. `opening_hours`, `closures` and `rules` are each replaced as a whole.
+/// Omitted fields keep their values. `opening_hours`, `closures` and `rules` are each replaced as a whole.
 #[utoipa::path(patch, path = "/api/v1/admin/spaces/{slug}", tag = "admin", operation_id = "change_space", request_body = SpaceChange,
     params(
         ("slug" = String, Path, description = "The space's slug or id"),
@@ -241,7 +241,7 @@ pub(crate) async fn show_desk(
 
 /// Switch a desk on or off, or assign it
 ///
-/// The bookings that it has stay. Where it stands and what it has is changed with its hall.
+/// The desk's bookings stay. To change its position or amenities, change its hall.
 #[utoipa::path(patch, path = "/api/v1/admin/desks/{id}", tag = "admin", operation_id = "change_desk", request_body = DeskSwitch,
     params(("id" = String, Path, description = "The desk's id")),
     responses((status = 200, description = "The desk as it is now", body = DeskBody), (status = 409, description = "`archived`")))]

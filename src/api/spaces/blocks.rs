@@ -16,8 +16,8 @@ use crate::{
 
 /// Block desks
 ///
-/// For an interval, which need not lie on the grid; what has passed of it is left out. Where bookings stand in the way it is
-/// refused with a list of them, unless `cancel_bookings` is set. What has started is never cancelled.
+/// The interval need not lie on the grid, and its past part is dropped. If bookings conflict, the block is refused with a list
+/// of them, unless `cancel_bookings` is set. A booking that has started is never cancelled.
 #[utoipa::path(post, path = "/api/v1/admin/spaces/{slug}/blocks", tag = "admin", operation_id = "create_block", request_body = BlockRequest,
     params(("slug" = String, Path, description = "The space's slug or id")),
     responses(

@@ -28,7 +28,7 @@ use crate::{
     wire::show_instant,
 };
 
-/// From which index an event stream goes on.
+/// The index from which an event stream resumes.
 #[derive(Debug)]
 pub struct EventsQuery {
     after: Option<u64>,
@@ -46,9 +46,9 @@ impl Parameters for EventsQuery {
 
 /// Live changes
 ///
-/// A stream of server-sent events. The first is `ready` (or `reset`: look at everything again); each `change` after it
-/// holds all that one log entry changed, and its `id` is the log index. `Last-Event-ID` resumes without a gap. The stream ends when
-/// the caller may no longer see the space.
+/// A stream of server-sent events. The first is `ready` (or `reset`, which means reload everything); each `change` after it
+/// holds all that one log entry changed, and its `id` is the log index. `Last-Event-ID` resumes without a gap. The stream ends
+/// when the caller may no longer see the space.
 #[utoipa::path(get, path = "/api/v1/spaces/{space}/events", tag = "spaces", operation_id = "follow_space", security((), ("bearer" = [])),
     params(
         ("space" = String, Path, description = "Its id or slug"),
@@ -118,7 +118,7 @@ fn show_item(item: &Item, zone: &TimeZoneName) -> Event {
         .data(data.to_string())
 }
 
-/// What one log entry changed, as the data of an event.
+/// Formats the changes of one log entry as the data of an event.
 fn show_change(change: &Change, zone: &TimeZoneName) -> Value {
     let kinds: Vec<Value> = change
         .kinds

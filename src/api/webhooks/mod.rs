@@ -92,7 +92,7 @@ pub(super) async fn show(
 
 /// Change a webhook
 ///
-/// What is left out stays. A webhook that is enabled again resumes at once where it stopped.
+/// Omitted fields keep their values. A webhook that is enabled again resumes immediately where it stopped.
 #[utoipa::path(patch, path = "/api/v1/admin/webhooks/{id}", tag = "admin", operation_id = "change_webhook", request_body = WebhookPatch,
     params(
         ("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),

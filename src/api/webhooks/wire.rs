@@ -27,29 +27,29 @@ use crate::{
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewWebhookBody {
-    /// Where to: an absolute `https` URL in ASCII, without credentials or a fragment; `http` only into networks that the operator
-    /// has named. An address that can never be called is refused with `address_forbidden`.
+    /// The destination: an absolute `https` URL in ASCII, without credentials or a fragment; `http` only into networks that the
+    /// operator has named. An address that can never be called is refused with `address_forbidden`.
     #[schema(
         example = "https://example.com/mesto",
         min_length = 1,
         max_length = 512
     )]
     pub url: String,
-    /// Of which space, by id or slug; left out or `null`: of all.
+    /// The space, by id or slug. If omitted or `null`, all spaces.
     #[serde(default)]
     #[schema(example = "nevsky")]
     pub space: Option<String>,
-    /// Which events; left out or `null`: all, kinds to come included.
+    /// The event kinds. If omitted or `null`, all kinds, including future ones.
     #[serde(default)]
     #[schema(min_items = 1, max_items = 64, example = json!(["booked", "moved", "cancelled"]))]
     pub events: Option<Vec<String>>,
 }
 
-/// A change of a webhook. What is left out stays.
+/// A change of a webhook. Omitted fields keep their values.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WebhookPatch {
-    /// Where to, as when it was made.
+    /// The destination URL, with the same restrictions as at creation.
     #[serde(default)]
     #[schema(
         example = "https://example.com/mesto",
@@ -57,7 +57,7 @@ pub struct WebhookPatch {
         max_length = 512
     )]
     pub url: Option<String>,
-    /// Which events; `null`: all.
+    /// The event kinds; `null` for all.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<Vec<String>>, min_items = 1, max_items = 64, example = json!(["booked", "moved", "cancelled"]))]
     pub events: Option<Option<Vec<String>>>,
@@ -80,12 +80,12 @@ pub struct RotateBody {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ReplayBody {
-    /// The log index, as `index` of a message or of the audit trail has it.
+    /// The log index, as in the `index` of a message or an audit record.
     #[schema(minimum = 0)]
     pub from_index: u64,
 }
 
-/// What will be delivered.
+/// The message that will be delivered.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct PingBody {
     /// Its `webhook-id`.
@@ -101,9 +101,9 @@ pub struct WebhookBody {
     pub id: String,
     /// The id of the space whose events it receives; `null` for all.
     pub space: Option<String>,
-    /// Where to.
+    /// The destination URL.
     pub url: String,
-    /// Which events; `null` for all.
+    /// The event kinds; `null` for all.
     pub events: Option<Vec<&'static str>>,
     /// `active`; `paused` by an administrator; `disabled` by itself, after too many failed attempts or a `410 Gone`.
     #[schema(example = "active")]
@@ -137,12 +137,12 @@ pub struct FailingBody {
     /// When the last was.
     #[schema(format = DateTime)]
     pub tried_at: String,
-    /// When the next is; `null` if there is none.
+    /// The time of the next attempt; `null` if there is none.
     pub retry_at: Option<String>,
-    /// What was wrong: `answered`, `unresolved`, `address_forbidden`, `unreachable`, `tls` or `timed_out`.
+    /// The cause of the failure: `answered`, `unresolved`, `address_forbidden`, `unreachable`, `tls` or `timed_out`.
     #[schema(example = "answered")]
     pub trouble: &'static str,
-    /// The status that the receiver answered, if it answered.
+    /// The HTTP status of the receiver's response, if there was one.
     #[schema(example = 500)]
     pub status: Option<u16>,
 }

@@ -4,7 +4,7 @@ use std::{fmt, str::FromStr};
 
 use mesto_booking::{Instant, query::UserCursor};
 
-/// A cursor of a list that goes by more than one id.
+/// A cursor for a list that is ordered by more than a single id.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cursor<T>(pub T);
 
@@ -62,7 +62,7 @@ mod tests {
     use mesto_booking::{ids::BookingId, query::StartCursor};
 
     #[test]
-    fn cursors_come_back_as_they_went() {
+    fn cursors_round_trip() {
         let start = Cursor((
             Instant::from_ms(1_772_433_000_000),
             BookingId::from_number(7),

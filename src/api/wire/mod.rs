@@ -38,7 +38,7 @@ impl Fields {
         Self::default()
     }
 
-    /// Notes what is wrong with a field.
+    /// Records an error for a field.
     pub fn refuse(&mut self, pointer: &str, code: &'static str, detail: impl Display) {
         self.note(FieldError::new(pointer, code, detail.to_string()));
     }
@@ -84,7 +84,7 @@ impl Fields {
         self.time(pointer, parse_instant(text))
     }
 
-    /// A moment that only says from when or until when something counts: fractions of a second may be there.
+    /// Parses a time that is only used as a bound, so it may have fractions of a second.
     pub fn bound(&mut self, pointer: &str, text: &str) -> Option<Instant> {
         self.time(pointer, parse_bound(text))
     }
@@ -123,8 +123,8 @@ pub fn parse_instant(text: &str) -> Result<Instant, &'static str> {
     instant(timestamp)
 }
 
-/// Parses RFC 3339 with an offset, to the millisecond: what is compared with other times, like the present moment that a program
-/// sends.
+/// Parses RFC 3339 with an offset, to the millisecond. It is for bounds that are only compared with other times, such as a
+/// client's current time.
 pub fn parse_bound(text: &str) -> Result<Instant, &'static str> {
     instant(parse_timestamp(text)?)
 }
@@ -163,14 +163,14 @@ fn is_offset(text: &str) -> bool {
 pub struct ListBody<T> {
     /// The items of this page.
     pub items: Vec<T>,
-    /// Where the next page begins; `null` on the last one.
+    /// The cursor of the next page; `null` on the last page.
     pub next_cursor: Option<String>,
 }
 
 /// An error (RFC 9457 problem details). Some codes add members of their own.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ProblemBody {
-    /// Where the code is explained.
+    /// A link to the explanation of the code.
     #[schema(example = "/api/docs/problems#slot_taken")]
     pub r#type: String,
     /// One sentence, the same for every occurrence.
@@ -178,7 +178,7 @@ pub struct ProblemBody {
     /// The HTTP status.
     #[schema(minimum = 400, maximum = 599)]
     pub status: u16,
-    /// What was wrong this time.
+    /// An explanation of this occurrence of the problem.
     pub detail: String,
     /// Stable, snake case.
     #[schema(example = "slot_taken")]
@@ -190,7 +190,7 @@ pub struct ProblemBody {
     /// `not_applied`: certainly nothing happened. `unknown`: retry with the same `Idempotency-Key`.
     #[schema(example = "not_applied")]
     pub outcome: String,
-    /// What is wrong with which field.
+    /// The errors of individual fields.
     pub errors: Vec<FieldErrorBody>,
 }
 

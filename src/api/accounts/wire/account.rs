@@ -42,13 +42,13 @@ pub struct NewUser {
     #[serde(default)]
     #[schema(min_length = 1, max_length = 100)]
     pub display_name: Option<String>,
-    /// The invitation, where it takes one or one is at hand.
+    /// The invitation token, if one is required or available.
     #[serde(default)]
     #[schema(max_length = 43)]
     pub invite: Option<String>,
 }
 
-/// Who signs in.
+/// The credentials for signing in.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Credentials {
@@ -72,7 +72,7 @@ pub struct Refresh {
     pub refresh_token: String,
 }
 
-/// What to change about oneself.
+/// Changes to the caller's own profile.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Profile {
@@ -92,7 +92,7 @@ pub struct Profile {
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PasswordChange {
-    /// The password so far.
+    /// The current password.
     #[schema(format = Password)]
     pub current_password: String,
     /// The new one, 8 to 128 characters.
@@ -112,7 +112,7 @@ pub struct RoleChange {
     pub space: Option<String>,
 }
 
-/// What a user may do.
+/// A user's role.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RoleBody {
@@ -134,7 +134,7 @@ pub struct UserBody {
     pub email: Option<String>,
     /// The user's display name.
     pub display_name: Option<String>,
-    /// What the user may do.
+    /// The user's role.
     pub role: RoleBody,
     /// The id of the space whose front desk it is, with the role `front_desk`.
     pub space: Option<String>,
@@ -166,7 +166,7 @@ pub struct SessionBody {
     pub expires_in: u64,
     /// For `POST /sessions/refresh`, once.
     pub refresh_token: String,
-    /// Whose session it is.
+    /// The user who owns the session.
     pub user: UserBody,
 }
 
@@ -189,7 +189,7 @@ pub struct ExportBody {
     pub letters: Vec<EmailTokenBody>,
     /// Invitations that the user made, used or was sent.
     pub invites: Vec<InviteBody>,
-    /// Which emails the user wants.
+    /// The user's email preferences.
     pub notifications: NotificationsBody,
     /// Since when the calendar feed is open; `null` where it is not.
     pub calendar_since: Option<String>,

@@ -64,11 +64,11 @@ pub struct NewTokenBody {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum ScopeBody {
-    /// Reading what its user may read.
+    /// Read access to everything that the token's user may read.
     Read,
     /// Making, changing and cancelling bookings; checking in; releasing an assigned desk and taking it back.
     Book,
-    /// What its user may do as an administrator or at a front desk.
+    /// The actions that the token's user may take as an administrator or at a front desk.
     Admin,
 }
 
@@ -138,7 +138,7 @@ pub struct CodeBody {
 /// Recovery codes, for when the phone is lost. They are shown only once.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct RecoveryBody {
-    /// Each is good once, instead of a code of the app.
+    /// Each recovery code can be used once in place of a code from the app.
     pub recovery_codes: Vec<String>,
 }
 
@@ -184,7 +184,7 @@ pub struct AcceptedBody {
 pub struct EmailTokenBody {
     /// `password_reset` or `email_verification`.
     pub purpose: String,
-    /// Until when its token is good.
+    /// The expiry of the token.
     pub expires_at: String,
 }
 

@@ -25,11 +25,11 @@ use crate::{
 /// Cluster-wide settings.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SettingsBody {
-    /// Who may register.
+    /// The registration policy.
     pub registration: RegistrationBody,
     /// Whether an address must be verified before its user books, sees private spaces and colleagues, or is given anything by address.
     pub verify_email: bool,
-    /// The language of emails to those who have chosen none: `en` or `ru`.
+    /// The language of emails to users who have not chosen one.
     pub language: LanguageBody,
     /// Whether a common password is refused when one is chosen. It is on in new clusters and off in upgraded ones.
     pub refuse_common_passwords: bool,
@@ -41,17 +41,17 @@ pub struct SettingsBody {
     pub version: u32,
 }
 
-/// A change of settings. What is left out stays.
+/// A change of settings. Omitted fields keep their values.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SettingsPatch {
-    /// Who may register.
+    /// The registration policy.
     #[serde(default)]
     pub registration: Option<RegistrationBody>,
     /// Whether an address must be verified before its user books, sees private spaces and colleagues, or is given anything by address.
     #[serde(default)]
     pub verify_email: Option<bool>,
-    /// The language of emails to those who have chosen none.
+    /// The language of emails to users who have not chosen one.
     #[serde(default)]
     pub language: Option<LanguageBody>,
     /// Whether a common password is refused when one is chosen.
@@ -67,7 +67,7 @@ pub struct SettingsPatch {
     pub anonymize_after_days: Option<Option<u16>>,
 }
 
-/// Who may register by themselves. An invitation lets its holder in under each policy.
+/// The policy for self-registration. An invitation admits its holder under every policy.
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RegistrationBody {
@@ -79,7 +79,7 @@ pub struct RegistrationBody {
     pub domains: Vec<String>,
 }
 
-/// Who may register.
+/// The kind of registration policy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum PolicyBody {
@@ -95,11 +95,11 @@ pub enum PolicyBody {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewInviteBody {
-    /// Who may use it; left out: whoever has it.
+    /// The only email address that may use the invitation. If omitted, any holder may use it.
     #[serde(default)]
     #[schema(example = "member@example.com", max_length = 254)]
     pub email: Option<String>,
-    /// What the new account may do; a member if left out.
+    /// The role of the new account; member if omitted.
     #[serde(default)]
     pub role: Option<RoleBody>,
     /// With the role `front_desk`: the space, by id or slug.
@@ -118,9 +118,9 @@ pub struct InviteBody {
     /// Its id.
     #[schema(example = "inv_0000000002000")]
     pub id: String,
-    /// Who may use it; `null` for whoever has it.
+    /// The only email address that may use the invitation; `null` if any holder may use it.
     pub email: Option<String>,
-    /// What the new account may do.
+    /// The role of the new account.
     pub role: RoleBody,
     /// The id of the space of a front desk.
     pub space: Option<String>,

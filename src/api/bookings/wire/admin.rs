@@ -62,7 +62,7 @@ pub struct BulkCancelRequest {
     /// Only at desks that are in this zone now, by id.
     #[serde(default)]
     pub zone: Option<String>,
-    /// Only at these desks, by id; all if there are none.
+    /// Only at these desks, by id; all desks if the list is empty.
     #[serde(default)]
     #[schema(max_items = 64)]
     pub desks: Vec<String>,
@@ -158,7 +158,7 @@ pub struct ImportRequest {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ImportItem {
-    /// For whom: an id or an email address.
+    /// The user, by id or email address.
     #[schema(min_length = 1)]
     pub user: String,
     /// The desk's id.

@@ -35,14 +35,15 @@ pub struct BookingRequest {
     #[serde(default)]
     #[schema(example = "2026-03-02T11:00:00+03:00", format = DateTime)]
     pub ends_at: Option<String>,
-    /// For whom, by id or email address; oneself if left out. Administrators book for everybody, the front desk of a space there.
+    /// The user to book for, by id or email address; defaults to the caller. Administrators may book for anyone, and a front
+    /// desk may do so in its own space.
     #[serde(default)]
     #[schema(
         example = "member@example.com",
         pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$"
     )]
     pub user: Option<String>,
-    /// What the booking is for. Its user and staff see it.
+    /// The booking's title, visible to its user and to staff.
     #[serde(default)]
     #[schema(min_length = 1, max_length = 100)]
     pub title: Option<String>,
@@ -51,7 +52,7 @@ pub struct BookingRequest {
     pub guest: Option<GuestRequest>,
 }
 
-/// A change of a booking. What is left out stays; a new start without an end keeps the length.
+/// A change of a booking. Omitted fields keep their values; a new start without an end keeps the length.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BookingChange {
@@ -91,11 +92,11 @@ pub struct BookingBody {
     /// `desk`, `room` or `parking`.
     #[schema(example = "desk")]
     pub kind: String,
-    /// The id of the user, or of a guest's host. That of an anonymous booking belongs to no account.
+    /// The id of the user, or of a guest's host. The id in an anonymous booking belongs to no account.
     pub user: String,
     /// Whether it has been separated from its user, as the setting `anonymize_after_days` says.
     pub anonymous: bool,
-    /// What it is for.
+    /// The booking's title.
     pub title: Option<String>,
     /// The guest, if it is for one.
     pub guest: Option<GuestBody>,
@@ -137,7 +138,7 @@ pub struct BookingBody {
     pub checked_in_at: Option<String>,
     /// Whether its user did not come in time, so that the desk is free again; such a booking is `past`.
     pub no_show: bool,
-    /// When the desk was taken away because nobody came.
+    /// The time at which the booking was released as a no-show.
     #[schema(format = DateTime)]
     pub released_at: Option<String>,
     /// The hold, if the booking still has to be confirmed.
@@ -160,7 +161,7 @@ pub struct CheckInWindowBody {
     /// From when on.
     #[schema(format = DateTime)]
     pub opens_at: String,
-    /// Until when; then the desk is free again if nobody came.
+    /// The check-in deadline, after which a no-show's desk is released.
     #[schema(format = DateTime)]
     pub closes_at: String,
 }

@@ -20,7 +20,7 @@ pub struct DeskCheckInRequest {
     /// The code from the desk's QR code.
     #[schema(example = "0123456789abcdef", pattern = "^[0-9a-hjkmnp-tv-z]{16}$")]
     pub code: String,
-    /// Until when to book the desk, if that is what happens. The shortest time that the rules allow if left out.
+    /// The end of the booking, if the check-in creates one. Defaults to the shortest time that the rules allow.
     #[serde(default)]
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
@@ -35,7 +35,7 @@ pub struct DeskCodeBody {
     pub desk_label: String,
     /// The code.
     pub code: String,
-    /// Where the desk's QR code leads, on any node.
+    /// The path that the desk's QR code links to, valid on any node.
     pub path: String,
 }
 

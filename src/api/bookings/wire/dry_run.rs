@@ -24,7 +24,7 @@ use crate::{
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CheckRequest {
-    /// The desk's id. Where a booking would move, the one that it has if left out.
+    /// The desk's id. For a move, it defaults to the booking's current desk.
     #[serde(default)]
     #[schema(
         example = "dsk_0000000002000",
@@ -35,7 +35,8 @@ pub struct CheckRequest {
     #[serde(default)]
     #[schema(pattern = "^bkg_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
     pub booking: Option<String>,
-    /// For whom a new one would be, by id or email address; administrators and the front desk of that space only, oneself if left out.
+    /// The user of a new booking, by id or email address; defaults to the caller. Only for administrators and the space's front
+    /// desk.
     #[serde(default)]
     #[schema(pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$")]
     pub user: Option<String>,

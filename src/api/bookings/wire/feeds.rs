@@ -11,8 +11,8 @@ use crate::wire::show_utc;
 pub struct FeedBody {
     /// Opens the feed and nothing else. Shown this once.
     pub token: String,
-    /// The path of the feed on any node, the token in it: what to give to a calendar program, behind the address under which
-    /// this API is reached.
+    /// The feed's path, including the token and valid on any node. Append it to this API's address to get the URL for a
+    /// calendar program.
     pub path: String,
     /// When the token was made.
     pub created_at: String,

@@ -37,7 +37,7 @@ pub struct SeatRequest {
         pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"
     )]
     pub desk: String,
-    /// Whose it will be: the address of anyone who has an account. Oneself if left out.
+    /// The email address of the account that gets the seat. Defaults to the caller.
     #[serde(default)]
     #[schema(example = "anna@example.com", min_length = 3, max_length = 254)]
     pub email: Option<String>,

@@ -19,7 +19,7 @@ pub struct GuestRequest {
     /// The name that the front desk sees.
     #[schema(min_length = 1, max_length = 100)]
     pub name: String,
-    /// Where the guest is told of the booking.
+    /// The address for the guest's emails about the booking.
     #[serde(default)]
     #[schema(example = "guest@example.com", max_length = 254)]
     pub email: Option<String>,

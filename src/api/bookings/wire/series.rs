@@ -70,17 +70,17 @@ pub struct SeriesRequest {
     #[serde(default)]
     #[schema(max_items = 40)]
     pub except: Vec<String>,
-    /// For whom, by id or email address; administrators and the front desk of that space only, oneself if left out.
+    /// The user to act for, by id or email address; defaults to the caller. Only for administrators and the space's front desk.
     #[serde(default)]
     #[schema(pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$")]
     pub user: Option<String>,
 }
 
-/// Which bookings of a series to cancel.
+/// The bookings of a series to cancel.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SeriesCancelRequest {
-    /// Those that start then or later; all if left out.
+    /// Only bookings that start at this time or later; all if omitted.
     #[serde(default)]
     #[schema(format = DateTime)]
     pub from: Option<String>,

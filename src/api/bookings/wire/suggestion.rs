@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 use super::booking::optional;
 use crate::wire::{Fields, show_instant};
 
-/// How many desks near each other, when, and what they must be like.
+/// A request for nearby desks: their number, the time and their requirements.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SuggestRequest {

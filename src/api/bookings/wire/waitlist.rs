@@ -16,7 +16,7 @@ use crate::wire::{Fields, show_instant};
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WaitRequest {
-    /// The space, by id or slug. Where it is left out, that of the desk, zone or hall; where it is not, they must be in it.
+    /// The space, by id or slug. Defaults to the space of the desk, zone or hall; if given, it must contain them.
     #[serde(default)]
     #[schema(example = "nevsky", min_length = 1)]
     pub space: Option<String>,
@@ -36,7 +36,7 @@ pub struct WaitRequest {
     #[serde(default)]
     #[schema(max_items = 12)]
     pub features: Vec<String>,
-    /// Which kind of the zone or hall: `desk`, `room` or `parking`. If it is left out, the first of these that is there.
+    /// The kind of desk in the zone or hall: `desk`, `room` or `parking`. Defaults to the first of these that exists there.
     #[serde(default)]
     #[schema(pattern = "^(desk|room|parking)$")]
     pub kind: Option<String>,
@@ -50,7 +50,7 @@ pub struct WaitRequest {
     /// Whether the desk is only to be held, for 15 minutes, until it is confirmed.
     #[serde(default)]
     pub hold: bool,
-    /// For whom, by id or email address; administrators and the front desk of that space only, oneself if left out.
+    /// The user to act for, by id or email address; defaults to the caller. Only for administrators and the space's front desk.
     #[serde(default)]
     #[schema(pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$")]
     pub user: Option<String>,
@@ -68,9 +68,9 @@ pub struct WaitBody {
     pub space: String,
     /// The hall's id.
     pub hall: String,
-    /// The zone's id, if only desks of one would do.
+    /// The zone's id, if the entry is limited to one zone.
     pub zone: Option<String>,
-    /// The desk's id, if only one would do.
+    /// The desk's id, if the entry is limited to one desk.
     pub desk: Option<String>,
     /// `desk`, `room` or `parking`.
     #[schema(example = "desk")]
@@ -87,7 +87,7 @@ pub struct WaitBody {
     pub time_zone: String,
     /// Whether the desk is only held until it is confirmed.
     pub hold: bool,
-    /// The place among those who may want the same desk at an overlapping time, from 1.
+    /// The position, from 1, among the entries that may want the same desk at an overlapping time.
     pub position: usize,
     /// `waiting`, or `held` where something waits to be confirmed.
     #[schema(example = "waiting")]

@@ -43,7 +43,7 @@ pub(super) async fn json_body(
     Ok(text.into())
 }
 
-/// A whole body as text. `malformed` is the code for one that is none.
+/// Reads a whole body as text. `malformed` is the error code for a body that is not text.
 pub(super) async fn read_text(
     request: Request,
     limits: &Limits,
@@ -83,7 +83,8 @@ pub fn has_media_type(headers: &HeaderMap, wanted: &str) -> bool {
 
 /// A whole body, bounded in bytes and time.
 pub async fn read(request: Request, limits: &Limits, max_bytes: usize) -> Result<Bytes, Problem> {
-    // A body gets half of the request's time, so that a slow one is told so while it is certain that nothing happened.
+    // A body gets half of the request's time, so that a slow sender gets its error while it is certain that nothing has
+    // happened.
     let time_limit = Duration::from_millis(limits.request_ms / 2);
     read_within(request, max_bytes, time_limit).await
 }
@@ -201,7 +202,7 @@ pub(super) fn malformed(body: &[u8], error: &serde_json::Error) -> Problem {
     Problem::new(Code::MalformedJson, detail)
 }
 
-/// What the parser says about a field, without the values that it may quote.
+/// Converts a parser error into a field error, without the values that the parser may quote.
 fn bad_field(pointer: &str, error: &serde_json::Error) -> Problem {
     let text = error.to_string();
     let named = |prefix: &str| {
@@ -234,7 +235,7 @@ fn bad_field(pointer: &str, error: &serde_json::Error) -> Problem {
             "this field is there twice",
         );
     }
-    // What was sent comes before the last "expected", and what the type takes after it.
+    // The input comes before the last "expected", and the expected type after it.
     let expected = text.rsplit_once(", expected ").map_or("", |(_, it)| it);
     let expected = expected.split(" at line ").next().unwrap_or_default();
     if text.starts_with("unknown variant") {

@@ -37,7 +37,7 @@ struct Marked {
 }
 
 #[test]
-fn a_body_of_another_shape_is_refused_where_it_differs() {
+fn wrong_body_shape_is_refused_at_the_differing_field() {
     let seats = |seats: &str| format!("{{\"seats\": {seats}}}");
     let with = |more: &str| format!("{{\"seats\": [], {more}}}");
     for (body, pointer, code) in [
@@ -103,7 +103,7 @@ fn a_body_of_another_shape_is_refused_where_it_differs() {
 }
 
 #[test]
-fn a_body_of_the_right_shape_is_taken_whole() {
+fn valid_body_is_parsed_completely() {
     let seat = |desk: &str, light| Seat {
         desk: desk.to_owned(),
         light,

@@ -63,7 +63,7 @@ pub struct MembershipPlanChange {
     pub hours_per_month: Option<Option<u16>>,
 }
 
-/// What a membership plan allows. An empty list allows everything.
+/// The terms of a membership plan. An empty list allows everything.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct PlanTermsBody {
     /// Its name.
@@ -84,7 +84,7 @@ pub struct MembershipPlanBody {
     /// Its id.
     #[schema(example = "pln_0000000002000")]
     pub id: String,
-    /// What it allows.
+    /// The plan's terms.
     #[serde(flatten)]
     pub terms: PlanTermsBody,
     /// How many users have it.
@@ -93,7 +93,7 @@ pub struct MembershipPlanBody {
     pub version: u32,
 }
 
-/// A member's plan, and what is left of it in a month.
+/// A member's plan and the remaining allowance for a month.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AllowanceBody {
     /// The plan; `null` for a member without one.

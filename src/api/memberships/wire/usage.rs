@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use crate::{reports::wire::csv::Dialect, response::Download};
 
-/// What members used in a month.
+/// The usage of all members in a month.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MonthlyUsageBody {
     /// The local month.
@@ -21,7 +21,7 @@ pub struct MonthlyUsageBody {
     pub members: Vec<MemberUsageBody>,
 }
 
-/// What one member used in a month.
+/// The usage of one member in a month.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MemberUsageBody {
     /// The user's id.
@@ -36,7 +36,7 @@ pub struct MemberUsageBody {
     pub minutes: MinutesByKindBody,
     /// The bookings that the member made for guests, up to now.
     pub guest_minutes: MinutesByKindBody,
-    /// What is booked in the rest of the month, guests included.
+    /// The minutes booked in the rest of the month, guests included.
     pub upcoming_minutes: u64,
 }
 

@@ -27,7 +27,7 @@ pub struct AnalyticsBody {
     pub total: UseBody,
     /// By local month.
     pub months: Vec<MonthUseBody>,
-    /// By zone; desks that are in none stand in a row of their hall.
+    /// Usage by zone. Desks without a zone are counted in a row for their hall.
     pub zones: Vec<ZoneUseBody>,
     /// By weekday.
     pub weekdays: Vec<WeekdayUseBody>,
@@ -58,7 +58,7 @@ pub struct UseBody {
     pub occupancy_permille: Option<u64>,
     /// The share of cancelled bookings among all.
     pub cancelled_permille: Option<u64>,
-    /// The share of those to which nobody came among those that were not cancelled.
+    /// The share of no-shows among the bookings that were not cancelled.
     pub no_show_permille: Option<u64>,
 }
 
@@ -80,7 +80,7 @@ pub struct ZoneUseBody {
     pub hall: String,
     /// The hall's name.
     pub hall_name: String,
-    /// The zone's id; `null` for what is in none.
+    /// The zone's id; `null` for desks without a zone.
     pub zone: Option<String>,
     /// The zone's name.
     pub zone_name: Option<String>,
@@ -121,9 +121,9 @@ pub struct HourUseBody {
 /// Bookings by lead time.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct LeadTimeBody {
-    /// At least so many hours before the start; `null` for bookings that were made or imported after it.
+    /// The minimum number of hours before the start; `null` for bookings that were made or imported after it.
     pub from_hours: Option<u64>,
-    /// Less than so many hours before the start; `null` for any number more.
+    /// The exclusive maximum number of hours before the start; `null` for no maximum.
     pub under_hours: Option<u64>,
     /// How many bookings.
     pub bookings: u32,

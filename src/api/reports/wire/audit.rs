@@ -28,7 +28,7 @@ pub struct AuditRecordBody {
     /// When, in replicated time.
     #[schema(format = DateTime)]
     pub at: String,
-    /// Who: `user`, `operator` or `system`.
+    /// The kind of actor: `user`, `operator` or `system`.
     #[schema(example = "user")]
     pub actor: &'static str,
     /// The user's id, where it was one.
@@ -39,10 +39,10 @@ pub struct AuditRecordBody {
     pub space: Option<String>,
     /// The id of the account that it was about, where it was about one.
     pub account: Option<String>,
-    /// What, in snake case.
+    /// The kind of event, in snake case.
     #[schema(example = "booked")]
     pub kind: &'static str,
-    /// What exactly, as in the live changes of a space.
+    /// The event's details, in the same form as the live changes of a space.
     #[schema(value_type = Object)]
     pub what: Value,
     /// The hash of this record behind the one before it, in hexadecimal.
@@ -57,21 +57,21 @@ pub struct ProofBody {
     /// Whether every record so far follows from the one before it, and at the end, whether the ledger ends where its head
     /// says.
     pub intact: bool,
-    /// Whether the end was reached; else go on with `next_cursor`.
+    /// Whether the end was reached; if not, continue with `next_cursor`.
     pub complete: bool,
     /// How many records were recomputed, those of earlier calls included.
     pub records: u64,
     /// The hash of the last of them, in hexadecimal.
     pub chain: String,
-    /// What is wrong, where something is.
+    /// The break in the chain, if there is one.
     pub broken: Option<BreakBody>,
     /// The end of the ledger, as its head records it.
     pub head: ChainHeadBody,
-    /// Where to go on; `null` at the end, and where the chain is broken.
+    /// The cursor to continue from; `null` at the end or at a break in the chain.
     pub next_cursor: Option<String>,
 }
 
-/// Where the ledger ends.
+/// The end of the ledger.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ChainHeadBody {
     /// How many records it has.
@@ -80,7 +80,7 @@ pub struct ChainHeadBody {
     pub chain: String,
 }
 
-/// Where the chain is broken.
+/// A break in the chain.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct BreakBody {
     /// The log index of the first record that does not follow.
@@ -229,7 +229,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cursors_come_back_as_they_went() {
+    fn cursors_round_trip() {
         let place = Cursor((7, 2));
         assert_eq!(place.to_string().parse(), Ok(place));
         let walked = Cursor(Walked {

@@ -57,7 +57,7 @@ pub struct FreeDeskBody {
     pub kind: String,
     /// How many people it is for, if that is set.
     pub capacity: Option<u16>,
-    /// Which slots are free: indexes into `slots`, from 0.
+    /// The free slots, as zero-based indexes into `slots`.
     pub free: Vec<usize>,
 }
 

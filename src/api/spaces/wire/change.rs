@@ -18,7 +18,7 @@ use super::{
 };
 use crate::wire::Fields;
 
-/// Changes to a space; what is left out stays.
+/// Changes to a space. Omitted fields keep their values.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SpaceChange {
@@ -51,7 +51,7 @@ pub struct SpaceChange {
     /// Whether it takes bookings at all.
     #[serde(default)]
     pub open: Option<bool>,
-    /// Who may know of it.
+    /// The space's visibility.
     #[serde(default)]
     pub visibility: Option<VisibilityBody>,
 }
@@ -119,7 +119,7 @@ impl SpaceChange {
 }
 
 impl Change {
-    /// What a space is after it.
+    /// Returns the space's details with this change applied.
     pub fn apply(&self, details: SpaceDetails) -> Result<SpaceDetails, Failure> {
         let mut rules = self.rules.unwrap_or(details.rules);
         if !self.names_running_slot {

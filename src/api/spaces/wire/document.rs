@@ -23,8 +23,8 @@ use super::{
 };
 use crate::wire::Fields;
 
-/// A whole space, as an administrator writes it. Settings, halls, zones and desks that are left out stay as they are; what is
-/// named is replaced whole.
+/// A whole space, as an administrator writes it. Settings, halls, zones and desks that are omitted stay unchanged; those that
+/// are named are replaced completely.
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SpaceDocument {
@@ -60,7 +60,7 @@ pub struct SpaceDocument {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = bool, required = false)]
     pub open: Option<bool>,
-    /// Who may know of it; a new space is public if this is left out.
+    /// The space's visibility. A new space is public if this is omitted.
     #[serde(
         default,
         deserialize_with = "given",
@@ -68,8 +68,8 @@ pub struct SpaceDocument {
     )]
     #[schema(value_type = VisibilityBody, required = false)]
     pub visibility: Option<VisibilityBody>,
-    /// Its halls. Halls are recognised by their names, desks by their labels: what exists is changed, what is new is
-    /// made, and what is left out stays as it is.
+    /// The space's halls. Halls are matched by name and desks by label: existing ones are updated, new ones are created, and
+    /// omitted ones stay unchanged.
     #[serde(default)]
     pub halls: Vec<HallDocument>,
 }
@@ -98,7 +98,7 @@ pub struct ZoneDocument {
     /// Unique in its hall.
     #[schema(min_length = 1, max_length = 60)]
     pub name: String,
-    /// What it is for, in Latin letters and digits; `Quiet room` is stored as `quiet-room`.
+    /// The zone's purpose, in Latin letters and digits; `Quiet room` is stored as `quiet-room`.
     #[schema(example = "quiet", max_length = 40)]
     pub kind: String,
     /// The rules that it has instead of its space's; one that is left out is the space's.
@@ -113,9 +113,9 @@ pub struct DeskDocument {
     /// Unique in its hall.
     #[schema(example = "A-12", min_length = 1, max_length = 24)]
     pub label: String,
-    /// Where its middle is on the plan.
+    /// The x coordinate of the desk's centre on the plan.
     pub x: u16,
-    /// Where its middle is on the plan.
+    /// The y coordinate of the desk's centre on the plan.
     pub y: u16,
     /// Degrees clockwise.
     #[serde(default)]
@@ -246,7 +246,7 @@ impl SpaceDocument {
     }
 }
 
-/// A zone's rules take the place of some of the space's; what comes of both must still let someone book.
+/// A zone's rules override some of the space's. Checks that the combined rules still allow a booking.
 fn check_zones(fields: &mut Fields, details: &SpaceDetails, halls: &[HallPlan]) {
     for (hall, plan) in halls.iter().enumerate() {
         for (zone, plan) in plan.zones.iter().enumerate() {

@@ -16,7 +16,7 @@ use super::{
     ZoneDocument, ZoneRulesBody, hours::show_hours,
 };
 
-/// What stands in a zone's rules in TOML where JSON has `null`.
+/// The TOML value that replaces JSON's `null` in a zone's rules.
 const UNLIMITED: &str = "unlimited";
 
 impl SpaceDocument {
@@ -92,7 +92,7 @@ pub fn show_toml(document: &SpaceDocument) -> String {
     toml::to_string(&value).unwrap_or_default()
 }
 
-/// The JSON that a text in TOML stands for.
+/// Converts TOML text to JSON.
 pub fn json_of_toml(text: &str) -> Result<Value, String> {
     let table = toml::from_str(text).map_err(|error| {
         let offset = error.span().map_or(0, |span| span.start);
@@ -160,7 +160,7 @@ fn zone_rules(document: &mut Value) -> Vec<&mut serde_json::Map<String, Value>> 
     rules.collect()
 }
 
-/// What is `null` elsewhere is what a member that is left out stands for too.
+/// Removes `null` members recursively. Outside a zone's rules, an omitted member means the same.
 fn without_null(value: &mut Value) {
     match value {
         Value::Object(members) => {

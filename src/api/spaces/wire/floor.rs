@@ -40,7 +40,7 @@ pub struct FloorZoneDocument {
     /// Unique in its hall.
     #[schema(min_length = 1, max_length = 60)]
     pub name: String,
-    /// What it is for, in Latin letters and digits; `Quiet room` is stored as `quiet-room`.
+    /// The zone's purpose, in Latin letters and digits; `Quiet room` is stored as `quiet-room`.
     #[schema(example = "quiet", max_length = 40)]
     pub kind: String,
     /// The rules that it has instead of its space's; one that is left out is the space's.
@@ -58,9 +58,9 @@ pub struct FloorDeskDocument {
     /// Unique in its hall.
     #[schema(example = "A-12", min_length = 1, max_length = 24)]
     pub label: String,
-    /// Where its middle is on the plan.
+    /// The x coordinate of the desk's centre on the plan.
     pub x: u16,
-    /// Where its middle is on the plan.
+    /// The y coordinate of the desk's centre on the plan.
     pub y: u16,
     /// Degrees clockwise.
     #[serde(default)]
@@ -133,7 +133,7 @@ impl FloorDocument {
     }
 }
 
-/// What is out of bounds, and where: the floor's parts one by one, so that the one can be named.
+/// Validates the floor's parts one by one, so that the error can point to the invalid part.
 fn check(floor: &FloorDraft) -> Result<(), (String, mesto_booking::reply::Invalid)> {
     let hall = floor.hall.validate();
     hall.map_err(|invalid| (format!("/{}", invalid.field()), invalid))?;

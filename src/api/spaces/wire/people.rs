@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 
 use crate::wire::show_instant;
 
-/// Who may know of a space.
+/// The visibility of a space.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum VisibilityBody {

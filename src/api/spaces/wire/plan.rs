@@ -28,13 +28,13 @@ pub struct PlanBody {
 #[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct WallBody {
-    /// Where it begins.
+    /// The x coordinate of the start.
     pub x1: u16,
-    /// Where it begins.
+    /// The y coordinate of the start.
     pub y1: u16,
-    /// Where it ends.
+    /// The x coordinate of the end.
     pub x2: u16,
-    /// Where it ends.
+    /// The y coordinate of the end.
     pub y2: u16,
 }
 
@@ -42,9 +42,9 @@ pub struct WallBody {
 #[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct LabelBody {
-    /// Where it stands.
+    /// The x coordinate on the plan.
     pub x: u16,
-    /// Where it stands.
+    /// The y coordinate on the plan.
     pub y: u16,
     /// The word.
     #[schema(min_length = 1, max_length = 24)]

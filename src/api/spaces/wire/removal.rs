@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 
 use crate::wire::Fields;
 
-/// What to do about bookings that have not ended.
+/// How to handle bookings that have not ended.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct RemovalRequest {
@@ -25,13 +25,13 @@ pub struct RemovalRequest {
 /// The result of a removal.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct RemovedBody {
-    /// What became of it.
+    /// The result of the removal.
     pub result: RemovalResult,
     /// How many bookings were cancelled.
     pub bookings_cancelled: u32,
 }
 
-/// What became of a removed space, hall or desk.
+/// The result of removing a space, hall or desk.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum RemovalResult {

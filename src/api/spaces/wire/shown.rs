@@ -35,7 +35,7 @@ pub struct SpaceSummary {
     pub slot_minutes: u16,
     /// Whether it takes bookings at all.
     pub open: bool,
-    /// Who may know of it.
+    /// The space's visibility.
     pub visibility: VisibilityBody,
     /// Present and `true` if it is archived; only administrators see such a space.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -95,7 +95,7 @@ pub struct ZoneBody {
     pub id: String,
     /// Its display name.
     pub name: String,
-    /// What it is for.
+    /// The zone's purpose.
     pub kind: String,
     /// The rules that it has instead of its space's.
     pub rules: ZoneRulesBody,
@@ -108,9 +108,9 @@ pub struct DeskBody {
     pub id: String,
     /// Its label.
     pub label: String,
-    /// Where its middle is on the plan.
+    /// The x coordinate of the desk's centre on the plan.
     pub x: u16,
-    /// Where its middle is on the plan.
+    /// The y coordinate of the desk's centre on the plan.
     pub y: u16,
     /// Degrees clockwise.
     pub rotation: u16,
