@@ -127,7 +127,7 @@ static ASSETS: LazyLock<Assets> = LazyLock::new(|| {
 });
 
 impl Assets {
-    /// The bytes, with the addresses of the assets that they name. The tokens of the dark theme stand in two places of the
+    /// The bytes, with the addresses of the assets that they name. The tokens of the dark theme appear in two places of the
     /// style: for devices that prefer it and for readers who chose it.
     fn link_assets(&self, name: &str, kind: &str, source: &'static [u8]) -> Bytes {
         let is_text = !matches!(kind, FONT | PNG);
@@ -176,10 +176,10 @@ fn minify(style: &str) -> String {
         .replace(", ", ",")
 }
 
-/// Where an asset is. It is one of `SOURCES`: a test asks for all that pages name.
+/// Returns an asset's URL. The asset must be in `SOURCES`; a test requests every asset that pages name.
 ///
 /// # Panics
-/// There is no such asset.
+/// Panics if the asset does not exist.
 #[must_use]
 pub fn address(name: &str) -> &'static str {
     let asset = ASSETS.by_name.get(name);
@@ -261,7 +261,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_follows_from_the_bytes() {
+    fn asset_address_is_derived_from_its_bytes() {
         for (name, ..) in SOURCES {
             let address = address(name);
             let asset = ASSETS.by_address.get(address).expect("it is served");
@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn what_assets_name_exists_and_is_here() {
+    fn assets_refer_only_to_existing_local_assets() {
         for (name, kind, _) in SOURCES {
             let asset = &ASSETS.by_name[name];
             let Ok(text) = std::str::from_utf8(&asset.bytes) else {

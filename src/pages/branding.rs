@@ -33,7 +33,7 @@ pub(crate) fn hall_image_url(hall: &Hall) -> Option<String> {
     Some(format!("/spaces/{space}/halls/{id}/image?v={image}"))
 }
 
-/// The URL names the colour, so every node can answer it, whatever its state.
+/// The URL names the colour, so every node can serve it regardless of its state.
 pub(crate) fn accent_url(accent: Color) -> String {
     format!("/accent/{}.css", accent.to_string().trim_start_matches('#'))
 }
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn contrast_is_that_of_wcag() {
+    fn contrast_matches_wcag() {
         let on_white = |color: &str| contrast(color.parse().expect("a colour"), Color([255; 3]));
         for (color, ratio) in [
             ("#000", 21.0),

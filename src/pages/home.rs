@@ -30,11 +30,11 @@ use crate::{
     spaces::{DayParams, DeskState, TimeRange, View, draw},
 };
 
-/// So many upcoming bookings are shown, and any other that is running or due for check-in.
+/// The number of upcoming bookings shown, in addition to any that are running or due for check-in.
 const NEXT: usize = 2;
-/// So many desks are offered at once.
+/// The number of desks offered at once.
 const OFFERED: usize = 3;
-/// So many spaces are looked at.
+/// The maximum number of spaces that are searched.
 const SPACES: usize = 4;
 
 pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
@@ -178,8 +178,8 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
     })
 }
 
-/// A space with desks that are likely to be wanted: those that the user had before, then those that are free longest. Nobody can be
-/// at two desks at a time, so it is for when the user has none.
+/// Renders a space with desks that the user is likely to want: previously used desks first, then those that are free longest. A
+/// user cannot be at two desks at once, so the offer is for a time when the user has none.
 fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[Interval]) -> Markup {
     let locale = &ctx.locale;
     let params = DayParams::default();

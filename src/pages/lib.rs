@@ -1,15 +1,15 @@
 //! The web pages: server-rendered HTML over the service layer, served by every node.
 //!
-//! HTML is put together by functions that the compiler checks (maud), so a page cannot name what is not there and a value
-//! cannot get out of its place. The pages decide nothing: a form is parsed by the shapes of the API, the service layer is
-//! asked, and what comes of it is shown. Reading, booking and cancelling work without scripts; small scripts of our own
-//! make the plan live and send forms again when an answer is lost.
+//! HTML is built by functions that the compiler checks (maud), so a page cannot refer to missing data and values are always
+//! escaped. The pages decide nothing: they parse a form with the API's request types, call the service layer and show the
+//! result. Reading, booking and cancelling work without scripts. Small scripts of our own keep the plan live and resend a form
+//! when its response is lost.
 //!
 //! A request passes the API's middleware and then [`shared::session`], which gives its handler a
 //! [`PageContext`](shared::context::PageContext). The handler calls the service and returns a
 //! [`Page`](shared::layout::Page), or a problem that [`shared::errors`] renders. `routes.rs` lists the handlers.
 //!
-//! Deliberately not here: a rule of booking, a look at the state past the service, a script that is needed to book.
+//! Deliberately absent: booking rules, access to the state that bypasses the service, and scripts that booking depends on.
 
 mod accounts;
 mod admin;

@@ -50,19 +50,19 @@ pub(crate) fn card(ctx: &PageContext, now: &Preferences) -> Markup {
     }
 }
 
-/// What emails are about that one may want or not. Reminders come to whoever says how long before.
+/// Returns the email topics that a user can turn on or off. Reminders are controlled by their lead time instead.
 fn topics() -> impl Iterator<Item = Topic> {
     let all = Topic::ALL.into_iter();
     all.filter(|topic| *topic != Topic::Reminder)
 }
 
-/// How long before a booking to be reminded, in minutes: what is offered, and what was chosen elsewhere.
+/// Returns the reminder lead times in minutes: the standard choices, plus the user's current value.
 fn times(now: Option<u16>) -> BTreeSet<u16> {
     let offered = [15, 30, 60, 120, 1_440];
     offered.into_iter().chain(now).collect()
 }
 
-/// So many minutes, in words: in hours where it is that many.
+/// Formats a number of minutes, in hours if it is a whole number of hours.
 fn ahead(ctx: &PageContext, minutes: u16) -> String {
     let locale = &ctx.locale;
     if minutes.is_multiple_of(60) {
@@ -72,12 +72,12 @@ fn ahead(ctx: &PageContext, minutes: u16) -> String {
     }
 }
 
-/// The message that names what an email is about.
+/// Returns the id of the message that names an email topic.
 pub(crate) fn word(topic: Topic) -> String {
     format!("topic-{}", topic.name().replace('_', "-"))
 }
 
-/// Keeps what was chosen.
+/// Saves the user's choices.
 pub(crate) async fn save(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let wanted = form.all("topic");

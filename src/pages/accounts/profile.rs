@@ -217,7 +217,7 @@ fn data_card(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
     }
 }
 
-/// Changes what the user is called.
+/// Changes the user's display name.
 pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let profile = Profile {
@@ -267,7 +267,7 @@ pub(crate) async fn change_password(ctx: PageContext, form: Form) -> PageResult 
         Err(failure) => Err(failure),
     };
     match changed {
-        // Whoever changes a password may fear that somebody has a copy of this very browser's session.
+        // A user who changes the password may fear that this browser's session was copied.
         Ok(_) => {
             let cookies = ctx.rotate_session(key.as_ref()).await;
             Ok(redirect("/profile?done=password", cookies))

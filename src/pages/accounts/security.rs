@@ -1,7 +1,7 @@
 //! The security page: two-factor authentication and API tokens.
 //!
-//! Secrets (the factor's key, the recovery codes, a token) are shown in the answer to the form that made them, this
-//! once; no URL and no other page ever holds one. Only the key is shown again, to who confirms it with a wrong code.
+//! Secrets (the factor's key, the recovery codes, a token) are shown once, in the response to the form that created them. No
+//! URL or other page ever contains one. Only the key is shown again, after a confirmation with a wrong code.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, PreEscaped, html};
@@ -226,8 +226,7 @@ pub(crate) async fn confirm(ctx: PageContext, form: Form) -> PageResult {
             page(&ctx, result).await
         }
         Err(failure) => {
-            // Who has mistyped the code, or the key before it, still has the key before them. Where it cannot be told any more, it
-            // is set up again.
+            // A user who mistyped the code or the key sees the key again. If the key can no longer be shown, setup starts over.
             let shown = ctx.service().unconfirmed_second_factor(&caller).await;
             let shown = shown.ok().flatten();
             factor_failed(&ctx, &form, failure, shown.as_ref()).await

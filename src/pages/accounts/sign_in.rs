@@ -33,7 +33,7 @@ use crate::{
     },
 };
 
-/// Where to go on afterwards.
+/// Returns the path to redirect to afterwards.
 pub(super) fn next_of(query: Option<&str>) -> String {
     let pairs = form_urlencoded::parse(query.unwrap_or("").as_bytes());
     let mut next = pairs.filter(|(name, _)| name == "next");
@@ -74,7 +74,7 @@ async fn sign_in_page(
         required: true,
     };
     let code_wanted = problem.is_some_and(|problem| wants_code(problem.code()));
-    // What was typed is never in a page. A script that still has it puts it back and asks for the code alone.
+    // A page never contains the typed password. If a script still has it, the script refills it and asks only for the code.
     let known = html! {
         (input("email", "email", "email", "username").show(ctx, problem))
         (Input {
@@ -168,7 +168,7 @@ fn is_about_the_form(code: Code) -> bool {
     )
 }
 
-/// Whether the password was right and a code is what is missing.
+/// Whether the password was correct and only a code is missing.
 fn wants_code(code: Code) -> bool {
     matches!(code, Code::SecondFactorRequired | Code::CodeRejected)
 }
@@ -250,7 +250,7 @@ async fn register_page(
         .show(ctx))
 }
 
-/// Whether an invitation may be what is missing.
+/// Whether the failure may be due to a missing invitation.
 fn wants_invitation(code: Code) -> bool {
     matches!(
         code,
@@ -318,7 +318,7 @@ async fn registered(
     Ok((email, password))
 }
 
-/// Signs out. Where the cluster cannot be told, the browser forgets the session all the same.
+/// Signs out. The browser forgets the session even if the cluster is unreachable.
 pub(crate) async fn sign_out(ctx: PageContext, form: Form) -> PageResult {
     if let Some(caller) = ctx.caller() {
         let keyed = form.write();

@@ -117,7 +117,7 @@ async fn started(ctx: &PageContext, headers: &HeaderMap) -> Result<Option<Starte
     ctx.service().started_sign_in(cookie).await
 }
 
-/// Where the provider sends the browser back.
+/// Handles the provider's redirect back to this site.
 pub(crate) async fn callback(
     ctx: PageContext,
     Path(provider): Path<String>,

@@ -134,13 +134,13 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         .show(ctx))
 }
 
-/// What a kind is called; one that has no word of ours is called by its name.
+/// Returns the translated name of an event kind, or its own name if there is no translation.
 fn kind(ctx: &PageContext, name: &str) -> String {
     let id = format!("kind-{}", name.replace('_', "-"));
     i18n::translate_if_known(ctx.locale.language, &id).unwrap_or_else(|| name.replace('_', " "))
 }
 
-/// Where the chain ends, and whether what was recomputed of it holds.
+/// Renders the end of the chain, and whether the verified part is intact.
 fn chain(ctx: &PageContext, proof: &Proof) -> Markup {
     let locale = &ctx.locale;
     let (id, records) = match &proof.walked {
@@ -173,7 +173,7 @@ fn filters(ctx: &PageContext, params: &ListParams) -> Markup {
     }
 }
 
-/// What people do before they are signed in. The cluster does it for them.
+/// Whether the event is a user's action from before sign-in, which the system performs on the user's behalf.
 const fn is_by_its_owner(kind: &EventKind) -> bool {
     matches!(
         kind,
@@ -193,7 +193,7 @@ fn named(id: UserId, user: Option<&User>) -> String {
     email.map_or_else(|| id.to_string(), ToString::to_string)
 }
 
-/// What a record is about, with the way there.
+/// Renders the subjects of a record, with links to them.
 fn about(ctx: &PageContext, shown: &ShownRecord) -> Vec<Markup> {
     let kind = &shown.record.event.kind;
     let link = |to: String, name: &dyn std::fmt::Display| html! { a href=(to) { (name) } };
@@ -265,7 +265,7 @@ fn about(ctx: &PageContext, shown: &ShownRecord) -> Vec<Markup> {
 fn row(ctx: &PageContext, shown: &ShownRecord) -> Markup {
     let locale = &ctx.locale;
     let event = &shown.record.event;
-    // Records of several spaces, and of none, stand in one list: by one clock.
+    // The list mixes records of several spaces and of none, so it shows all times in UTC.
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let who = match event.actor {
         Actor::Operator => locale.t("audit-operator"),

@@ -165,7 +165,7 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
     }
 }
 
-/// The bookings that stand where a block was to be: whoever sits there already is not thrown out, so the block begins later.
+/// Renders the bookings that conflict with a block. A running booking is never cancelled, so the block must begin later.
 fn in_the_way(ctx: &PageContext, whole: &WholeSpace, problem: Option<&Problem>) -> Markup {
     let (locale, zone) = (&ctx.locale, &whole.space.details.time_zone);
     let now = Instant::from_ms(ctx.service().now_ms());
@@ -224,8 +224,8 @@ pub(super) fn period(ctx: &PageContext, today: &str, sent: Option<(&Form, &Probl
     }
 }
 
-/// What a form says of a moment, as the shapes of the API have it; what makes no sense goes on as it is, to be refused with
-/// its name. The last minute of a day means its end.
+/// Converts a form's date and time to the API's format. Invalid input is passed through, so that the error names its field. The
+/// last minute of a day means the end of that day.
 pub(super) fn moment_of(form: &Form, name: &str, zone: &TimeZoneName) -> String {
     let date = form.text(&format!("{name}_at"));
     let minute = match parse_minute(&form.text(&format!("{name}_time"))) {

@@ -66,7 +66,7 @@ impl FormValues {
     }
 }
 
-/// The form that books for somebody.
+/// Shows the form that books for another user.
 pub(crate) async fn form(
     staff_ctx: StaffContext,
     Path(space): Path<String>,
@@ -160,7 +160,7 @@ fn booking_form(
     }
 }
 
-/// Books for somebody.
+/// Books for another user.
 pub(crate) async fn create(
     staff_ctx: StaffContext,
     Path(space): Path<String>,

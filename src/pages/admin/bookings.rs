@@ -79,7 +79,7 @@ impl ListParams {
         params
     }
 
-    /// In which order: by start only within one space, and only of those that hold a desk.
+    /// Whether to order by start, which is possible only within one space and for bookings that hold a desk.
     fn by_start(&self) -> bool {
         !self.newest && self.can_be_by_start()
     }
@@ -156,7 +156,7 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     if let Some(only) = only.filter(|_| params.space.is_empty()) {
         params.space = only.details.slug.to_string();
     }
-    // Who opens the list of a space wants to know who comes. Who asks for any state gets them all.
+    // A space's list defaults to active bookings, to show who is coming. An explicit choice of any state lists all bookings.
     if !params.names_state && params.user.is_empty() && !params.space.is_empty() {
         params.status = "active".to_owned();
     }
@@ -251,7 +251,7 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
     }
 }
 
-/// Who has the desk: the user, or the guest and their host; and the title.
+/// Renders the booking's user, or its guest and host, and its title.
 pub(super) fn who(ctx: &PageContext, listed: &Listed) -> Markup {
     let (details, user) = (&listed.shown.details, listed.user.as_ref());
     let host = user.and_then(name_of).unwrap_or("–").to_owned();

@@ -84,7 +84,8 @@ async fn bulk_cancel_page(
         .show(ctx))
 }
 
-/// What became of it. One entry of the log cancels a bounded number; where there are more, a button goes on from there.
+/// Renders the result of a bulk cancel. One log entry cancels a bounded number of bookings; if more remain, a button continues
+/// from there.
 fn outcome(ctx: &PageContext, path: &str, form: &Form, cancelled: &BulkCancelled) -> Markup {
     let locale = &ctx.locale;
     html! {

@@ -1,4 +1,4 @@
-//! Staff cancel somebody's booking: the page that asks first and takes a reason.
+//! The confirmation page on which staff cancel another user's booking and give a reason.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};

@@ -1,8 +1,8 @@
 //! The cluster status page: the doctor's findings, the leader and each node's progress.
 //!
-//! The page says it all without scripts. A script asks for it again every few seconds, puts the new part in the old one's
-//! place, and draws rates and latencies of this node from its metrics. Of the other nodes this one knows what they tell
-//! each other: whether they are up, and how far they have come.
+//! The page is complete without scripts. A script refetches it every few seconds, replaces the changed part, and draws this
+//! node's rates and latencies from its metrics. About the other nodes, this node knows only what they report to each other:
+//! whether they are up, and their progress.
 
 mod findings;
 
@@ -38,7 +38,7 @@ const LAG_WARNING_ENTRIES: u64 = 1_000;
 enum Verdict {
     /// Nobody leads.
     NoLeader,
-    /// So few nodes answer that nothing can be decided.
+    /// Too few nodes respond for a majority.
     NoMajority { up: usize, needed: usize },
     /// A node is far behind.
     Behind { node: u64, lag: u64 },
@@ -63,7 +63,7 @@ impl Verdict {
         diagnosis.findings.iter().any(|it| it.kind == kind)
     }
 
-    /// The message, whose reason is the one with `-why`, and what it speaks of.
+    /// Returns the message id and its arguments. The explanation has the same id with `-why` appended.
     fn message(&self) -> (&'static str, Vec<(&'static str, u64)>) {
         let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
         match *self {
@@ -80,7 +80,7 @@ impl Verdict {
     }
 }
 
-/// What there is to say of a cluster, the worst first.
+/// Returns the verdicts on a cluster, worst first.
 fn judge(view: &ClusterView) -> Vec<Verdict> {
     if view.cluster.is_none() {
         return Vec::new();
@@ -229,7 +229,8 @@ fn state(ctx: &PageContext, node: &NodeView) -> String {
     ctx.locale.t(&format!("node-{}", name.unwrap_or("unknown")))
 }
 
-/// Where the script draws: rates and latencies of this node, how far each node is behind, what happened while one looks.
+/// Renders the containers that the script fills: this node's rates and latencies, each node's lag, and the events since the
+/// page was opened.
 fn charts(ctx: &PageContext) -> Markup {
     let locale = &ctx.locale;
     let chart = |id: &str, unit: &str| {
@@ -255,7 +256,7 @@ fn charts(ctx: &PageContext) -> Markup {
     }
 }
 
-/// What an operator can do from here.
+/// Renders the operator's actions.
 fn actions(ctx: &PageContext, view: &ClusterView) -> Markup {
     let locale = &ctx.locale;
     html! {

@@ -15,14 +15,14 @@ use crate::{
     },
 };
 
-/// Somebody who is signed in as an administrator.
+/// The context of a signed-in administrator.
 pub(crate) struct AdminContext {
     pub(super) ctx: PageContext,
     pub(super) caller: Caller,
     pub(super) admin: Admin,
 }
 
-/// Somebody who is signed in as an administrator, or for the front desk of a space.
+/// The context of a signed-in administrator or front desk user.
 pub(crate) struct StaffContext {
     pub(super) ctx: PageContext,
     pub(super) caller: Caller,

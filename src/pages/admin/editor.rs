@@ -1,11 +1,12 @@
 //! The floor plan editor: its page, and the endpoints that load and save a hall.
 //!
 //! The drawing is done by scripts in the browser (`assets/floor.js`, `assets/editor.js`). They save by one `PUT` of the hall
-//! with `If-Match`, under a key that makes it safe to send again, and are told in the reader's language what is wrong. The
-//! session is in a cookie that the browser sends by itself, so a save must also carry the token of this browser's forms, in
-//! a header that no other site can make it send.
+//! with `If-Match`, under an idempotency key, and get errors in the reader's language. The session is in a cookie that the
+//! browser sends by itself, so a save must also carry the token of this browser's forms, in a header that no other site can
+//! make it send.
 //!
-//! Without scripts the desks stand in a table, where each can be taken out of service and back, or changed in a form (`editor/forms.rs`).
+//! Without scripts the desks are listed in a table, where each can be taken out of service and back, or changed in a form
+//! (`editor/forms.rs`).
 
 pub(super) mod forms;
 
@@ -86,7 +87,7 @@ const SCRIPT_MESSAGES: [&str; 37] = [
     "ed-image-failed",
 ];
 
-/// Features that a desk is offered, beside those that its hall has already.
+/// The amenities that the editor suggests for a desk, in addition to those already used in its hall.
 const FEATURES: [&str; 8] = [
     "monitor",
     "standing",
@@ -166,7 +167,7 @@ pub(crate) async fn blank(admin_ctx: AdminContext, Path(space): Path<String>) ->
         .show(ctx))
 }
 
-/// The hall as it is now, for an editor that met somebody else's change.
+/// Returns the current hall, for an editor that hit a concurrent change.
 pub(crate) async fn floor(
     admin_ctx: AdminContext,
     Path((space, hall)): Path<(String, String)>,
@@ -266,7 +267,7 @@ pub(super) fn hall_path(space: &str, hall: &str) -> String {
     format!("/admin/spaces/{}/halls/{}", encoded(space), encoded(hall))
 }
 
-/// Where one is: the space, its halls.
+/// Renders the navigation: the space and its halls.
 fn head(ctx: &PageContext, whole: &WholeSpace, here: Option<&str>) -> Markup {
     let locale = &ctx.locale;
     let slug = &whole.space.details.slug;
@@ -284,7 +285,7 @@ fn head(ctx: &PageContext, whole: &WholeSpace, here: Option<&str>) -> Markup {
     }
 }
 
-/// The editor itself: tools, the sheet, and what there is to say of what is selected.
+/// Renders the editor: the tools, the canvas and the properties of the selection.
 fn editor(
     ctx: &PageContext,
     space: &str,
@@ -321,7 +322,7 @@ fn editor(
     }
 }
 
-/// The desks as a table: what the plan says, without seeing it, and without scripts.
+/// Renders the desks as a table, which gives the plan's content without graphics or scripts.
 fn table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
     let locale = &ctx.locale;
     let hall = floor.hall.id.to_string();

@@ -51,7 +51,7 @@ pub(super) fn bar(locale: &Locale) -> Markup {
     }
 }
 
-/// What is said when somebody else has saved meanwhile, or something cannot be saved.
+/// Renders the alert for a concurrent edit or a failed save.
 pub(super) fn clash(locale: &Locale) -> Markup {
     html! {
         div.alert.clash #editor-trouble role="alert" tabindex="-1" hidden {
@@ -66,7 +66,7 @@ pub(super) fn clash(locale: &Locale) -> Markup {
     }
 }
 
-/// Where the hall is drawn.
+/// Renders the canvas on which the hall is drawn.
 pub(super) fn sheet(locale: &Locale) -> Markup {
     html! {
         div.plan.sheet tabindex="-1" {
@@ -77,7 +77,7 @@ pub(super) fn sheet(locale: &Locale) -> Markup {
     }
 }
 
-/// What there is to say of the hall, or of what is selected.
+/// Renders the properties panel of the hall or the selection.
 pub(super) fn inspector(ctx: &PageContext, floor: Option<&Floor>, known: &[&str]) -> Markup {
     let locale = &ctx.locale;
     html! {
@@ -229,7 +229,7 @@ fn of_word(locale: &Locale) -> Markup {
     }
 }
 
-/// How to draw, with the keyboard too.
+/// Renders the editor's help, including the keyboard controls.
 pub(super) fn help(locale: &Locale) -> Markup {
     html! {
         details.help {

@@ -32,7 +32,7 @@ pub(super) struct FormField<'a> {
 }
 
 impl FormField<'_> {
-    /// The line, with what is wrong at its pointer or below.
+    /// Renders the field with any error at or below its pointer.
     pub(super) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
         let wrong = wrong(ctx, problem, self.name);
         let id = format!("about-{}", self.name.replace('/', "-"));
@@ -67,7 +67,7 @@ impl FormField<'_> {
     }
 }
 
-/// What is wrong with a field, in the reader's language.
+/// Returns a field's error in the reader's language.
 fn wrong(ctx: &PageContext, problem: Option<&Problem>, name: &str) -> Option<String> {
     let at = format!("/{name}");
     let below = format!("{at}/");
@@ -77,7 +77,7 @@ fn wrong(ctx: &PageContext, problem: Option<&Problem>, name: &str) -> Option<Str
     Some(error_text(&ctx.locale, error))
 }
 
-/// What is wrong, in the words for such a field where there are some, with the line where it has several.
+/// Returns an error's text, using the field's own message if there is one. For a multi-line field, the text includes the line.
 fn error_text(locale: &Locale, error: &FieldError) -> String {
     let mut steps = error.pointer.trim_start_matches('/').split('/');
     let first = steps.next().unwrap_or_default();
@@ -94,7 +94,7 @@ fn error_text(locale: &Locale, error: &FieldError) -> String {
     }
 }
 
-/// What people call the field of a pointer; nothing where no form has such a field.
+/// Returns the label of the field at a pointer, or `None` if no form has such a field.
 fn field_label(locale: &Locale, pointer: &str) -> Option<String> {
     let path = pointer.trim_start_matches('/');
     let (first, rest) = path.split_once('/').unwrap_or((path, ""));
@@ -163,12 +163,12 @@ fn field_label(locale: &Locale, pointer: &str) -> Option<String> {
     Some(locale.t(id))
 }
 
-/// What went wrong with a form as a whole, above it.
+/// Renders the error of a whole form, for display above it.
 pub(super) fn error_summary(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
     error_summary_with(ctx, problem, &html! {})
 }
 
-/// The same, with what else there is to say of it.
+/// Like `error_summary`, with additional content.
 pub(super) fn error_summary_with(
     ctx: &PageContext,
     problem: Option<&Problem>,
@@ -189,10 +189,10 @@ pub(super) fn error_summary_with(
     }
 }
 
-/// A form of something that somebody else may change while it is open.
+/// A form for data that another user may change while the form is open.
 ///
-/// Beside each field it carries what the field held when it was first shown. So after a clash a field that nobody touched here
-/// takes what is there now, and undoes nothing; what was typed stays, and beside it stands what somebody else has made of it.
+/// Each field also carries the value that it was first shown with. After a conflict, an untouched field therefore takes the
+/// current value and reverts nothing. An edited field keeps its input, with the other user's value shown beside it.
 #[derive(Clone, Copy)]
 pub(super) struct Draft<'a> {
     ctx: &'a PageContext,
@@ -210,7 +210,7 @@ impl<'a> Draft<'a> {
         (problem.code() == Code::VersionMismatch).then_some(form)
     }
 
-    /// The version that the form goes by: that which its sender saw. After a clash, of which the form tells, the present one.
+    /// Renders the form's version: the one that its sender saw, or the current one after the form has reported a conflict.
     pub(super) fn version(self, name: &str, now: impl std::fmt::Display) -> Markup {
         let version = match self.sent {
             Some((form, _)) if self.late().is_none() => form.text(name),
@@ -219,7 +219,7 @@ impl<'a> Draft<'a> {
         html! { input type="hidden" name=(name) value=(version); }
     }
 
-    /// What a field holds.
+    /// Returns the value to show in a field.
     pub(super) fn value(self, name: &str, now: &str) -> String {
         let Some((form, _)) = self.sent else {
             return now.to_owned();
@@ -239,7 +239,7 @@ impl<'a> Draft<'a> {
         if is_untouched { now } else { is_in(name) }
     }
 
-    /// What goes with a field: the values that it was first shown with.
+    /// Renders hidden inputs with the values that a field was first shown with.
     pub(super) fn shown<'v>(self, name: &str, now: impl IntoIterator<Item = &'v str>) -> Markup {
         let name = first(name);
         let values = match self.sent {
@@ -249,7 +249,8 @@ impl<'a> Draft<'a> {
         html! { @for value in values { input type="hidden" name=(name) value=(value); } }
     }
 
-    /// After a clash, what somebody else has made of a field that was changed here too; `word` is what people call it.
+    /// After a conflict, describes the other user's value of a field that was also edited here. `word` is that value as it is
+    /// displayed.
     pub(super) fn clash(self, name: &str, now: &str, word: &str) -> Option<String> {
         let form = self.late()?;
         let is_theirs = !is_same(now, &form.text(&first(name)));
@@ -282,7 +283,7 @@ impl<'a> Draft<'a> {
     }
 }
 
-/// The name under which a form carries what a field was first shown with.
+/// Returns the name of the hidden input that holds a field's initial value.
 pub(super) fn first(name: &str) -> String {
     format!("first/{name}")
 }

@@ -1,6 +1,6 @@
 //! The invitations page: listing, creating and revoking invitations to register.
 //!
-//! The token of a new one is shown in the answer to the form that made it, this once; no URL ever holds it.
+//! A new invitation's token is shown once, in the response to the form that created it. No URL ever contains it.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};

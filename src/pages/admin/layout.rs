@@ -43,7 +43,7 @@ impl Section {
         Self::Branding,
     ];
 
-    /// Those that somebody with this role finds something in.
+    /// Returns the sections that have content for this role.
     pub(super) const fn of(role: Role) -> &'static [Self] {
         match role {
             Role::Admin => &Self::ALL,

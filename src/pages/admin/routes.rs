@@ -44,7 +44,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         )
         .route("/admin/imports/{list}/refused", post(imports::refused_rows))
         .route("/admin/exports/{list}", get(imports::exports::download))
-        // Spaces, and what is in them.
+        // Spaces and their contents.
         .route("/admin/spaces", get(spaces::list).post(spaces::create))
         .route(
             "/admin/spaces/{space}",

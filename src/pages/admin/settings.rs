@@ -31,7 +31,7 @@ use crate::{
     },
 };
 
-/// Who may register, by the names in forms and messages.
+/// The registration policies, with their names in forms and messages.
 const POLICIES: [(&str, PolicyBody); 3] = [
     ("open", PolicyBody::Open),
     ("invitation", PolicyBody::Invitation),
@@ -133,7 +133,7 @@ fn settings_form(ctx: &PageContext, now: &Settings, sent: Option<(&Form, &Proble
     }
 }
 
-/// Changes what is set, under the version that was seen.
+/// Changes the settings, if they still have the version that the form showed.
 pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let changed =

@@ -52,7 +52,7 @@ use crate::{
 };
 
 const PAGE: usize = 100;
-/// So many days with bookings that hours and closures leave standing are named.
+/// The maximum number of days listed with bookings outside the opening hours or in closures.
 const OUTSIDE_HOURS_DAYS: usize = 10;
 const RUNNING_SLOT: &str = "rules/book_running_slot";
 /// Limits that are always there, and the least that the input takes.
@@ -63,7 +63,7 @@ const LIMITS: [(&str, u32); 5] = [
     ("buffer_minutes", 0),
     ("guests_per_member", 0),
 ];
-/// Limits that may be absent: then there is none.
+/// Optional limits. An absent value means no limit.
 const OPTIONAL: [&str; 6] = [
     "shortest_slots",
     "longest_slots",
@@ -221,7 +221,7 @@ async fn shown(
         .show(ctx))
 }
 
-/// The bookings that closures and hours leave standing where the space is closed. Nobody else would be told of them.
+/// Renders the bookings that fall in closures or outside the opening hours. Nothing else reports them.
 fn outside_hours(ctx: &PageContext, slug: &Slug, left: &OutsideHours) -> Markup {
     let locale = &ctx.locale;
     let with = [("count", left.count().into())];
@@ -368,7 +368,7 @@ fn rules_of(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
     let opens = limit(OPENS, 0..=MAX_CHECK_IN_MINUTES);
     RulesBody {
         minimum_notice_minutes,
-        // None at all would be a day on which nobody can book the next one: what is left empty limits nothing.
+        // An empty field means no limit. Zero would keep everyone from booking the next day.
         days_ahead: limit("rules/days_ahead", 0..=MAX_DAYS_AHEAD).unwrap_or(MAX_DAYS_AHEAD),
         longest_slots: limit("rules/longest_slots", 1..=u16::MAX),
         open_bookings_per_user: limit("rules/open_bookings_per_user", 0..=u16::MAX),

@@ -26,7 +26,7 @@ use crate::{
     shared::{calls::read, dates, i18n, ignored_parameters::IgnoredParams, links, locale::Locale},
 };
 
-/// How many months are shown where none are asked for.
+/// The default number of months to show.
 const MONTHS_SHOWN: u32 = 6;
 /// The most desks in the table.
 const DESKS_SHOWN: usize = 15;
@@ -34,7 +34,7 @@ const DESKS_SHOWN: usize = 15;
 const STEP: usize = 48;
 const TALL: u64 = 150;
 
-/// A bar: what it is called, what stands below that, how tall it is, and its number in words.
+/// A bar of a chart: its label, the text below the label, its height and its formatted value.
 struct Bar {
     name: String,
     under: Option<String>,
@@ -42,7 +42,7 @@ struct Bar {
     formatted: String,
 }
 
-/// Which months a URL asks for; what makes no sense is the last half year.
+/// Parses the months that a URL requests. Invalid input falls back to the last half year.
 fn wanted(query: &str, this: Month) -> (AnalyticsQuery, Table, IgnoredParams) {
     let (mut from, mut to, mut table) = (None, None, Table::Desks);
     let (mut kind, mut ignored) = (None, IgnoredParams::default());
@@ -145,7 +145,7 @@ fn percent(locale: &Locale, share: Option<u64>) -> String {
     )
 }
 
-/// A month below its bar; the year stands where one begins.
+/// Returns the label below a month's bar, with the year where a year begins.
 fn month_name(locale: &Locale, month: Month, first: bool) -> (String, Option<String>) {
     let text = month.to_string();
     let (year, number) = text.split_once('-').unwrap_or((&text, "1"));
@@ -164,7 +164,7 @@ fn share(locale: &Locale, name: String, part: u64, whole: u64) -> Bar {
         Some(0) if part > 0 => format!("< {}", percent(locale, Some(1))),
         rounded => percent(locale, rounded),
     };
-    // What was booked when by today's hours nobody could is something, and no share.
+    // Time booked outside the current opening hours has no percentage, but still gets a bar.
     let value = part.saturating_mul(1_000_000).checked_div(whole);
     Bar {
         name,
@@ -263,7 +263,7 @@ fn desks(locale: &Locale, analytics: &Analytics) -> impl Iterator<Item = Bar> {
     })
 }
 
-/// What a bucket of lead time is called.
+/// Returns the label of a lead time bucket.
 fn lead(locale: &Locale, number: usize) -> String {
     let length = |hours: u64| match hours {
         hours if hours < 48 => format!("{hours} {}", locale.t("unit-hour")),
@@ -276,7 +276,7 @@ fn lead(locale: &Locale, number: usize) -> String {
     }
 }
 
-/// Bars, and the same as a table.
+/// Renders a bar chart, and the same data as a table.
 fn chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
     let tallest = bars.iter().map(|bar| bar.value).max().unwrap_or(0).max(1);
     let width = STEP * bars.len().max(10);
@@ -375,7 +375,7 @@ mod tests {
     }
 
     #[test]
-    fn months_that_make_no_sense_are_the_last_half_year() {
+    fn invalid_months_default_to_the_last_half_year() {
         let this = month("2026-03");
         let asked = |query: &str| {
             let (wanted, ..) = wanted(query, this);
@@ -408,7 +408,7 @@ mod tests {
     }
 
     #[test]
-    fn a_month_alone_is_called_as_such() {
+    fn single_month_is_labelled_as_one_month() {
         let mut locale = Locale::of(&HeaderMap::new(), &Uri::from_static("/"));
         locale.language = Language::parse("ru").expect("a language");
         let name = |text| month_name(&locale, month(text), false).0;

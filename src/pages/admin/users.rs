@@ -43,7 +43,7 @@ use crate::{
 };
 
 const PAGE: usize = 50;
-/// So many choices of a role a page has, about: each row has one for every space.
+/// The approximate maximum number of role options on a page. Each row has one for every space.
 const CHOICES: usize = 10_000;
 
 /// The filters and cursor in the query string.
@@ -190,7 +190,8 @@ fn row(
     };
     let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
     let since = dates::local_date(user.created_at, &utc);
-    // A space may be newer than the list of them. Its front desk is shown all the same, or who changes nothing takes it away.
+    // A space may be newer than the list of spaces. Its front desk role must still be offered, or saving the form unchanged
+    // would remove the role.
     let newer = RoleOption::new(ctx, user.role, &[]);
     let own = roles.iter().find(|given| given.role == user.role);
     let own = own.unwrap_or(&newer);
@@ -222,7 +223,7 @@ fn row(
     }
 }
 
-/// What a role is called; a front desk with its space.
+/// Returns a role's name, including the space for a front desk role.
 pub(super) fn role(ctx: &PageContext, role: Role, spaces: &[Space]) -> String {
     let locale = &ctx.locale;
     match role {
@@ -237,7 +238,7 @@ pub(super) fn role(ctx: &PageContext, role: Role, spaces: &[Space]) -> String {
     }
 }
 
-/// A role that can be given: what is sent for it, and what it is called.
+/// A role that can be assigned, with its form value and its label.
 struct RoleOption {
     role: Role,
     value: String,
@@ -340,8 +341,8 @@ pub(crate) async fn show_invitation(
     Ok(page(ctx, Section::Users, title, &main).once(true).show(ctx))
 }
 
-/// Turns a second factor off, for who has lost the phone and the codes. Behind a second look, since it opens an account to whoever
-/// has the password.
+/// Renders the form that turns a second factor off, for a user who has lost the phone and the codes. It needs a confirmation,
+/// because it opens the account to anyone who has the password.
 fn factor_form(ctx: &PageContext, user: &User, called: &str) -> Markup {
     let locale = &ctx.locale;
     let word = locale.t("user-factor-off");
@@ -357,7 +358,7 @@ fn factor_form(ctx: &PageContext, user: &User, called: &str) -> Markup {
     }
 }
 
-/// Turns somebody's second factor off.
+/// Turns a user's second factor off.
 pub(crate) async fn remove_factor(
     admin_ctx: AdminContext,
     Path(user): Path<String>,
@@ -379,7 +380,7 @@ fn role_of(text: &str) -> Option<RequestedRole> {
     }
 }
 
-/// Changes a role, or suspends somebody, under the version that was seen.
+/// Changes a user's role or suspends the user, if the account still has the version that the form showed.
 pub(crate) async fn change(
     admin_ctx: AdminContext,
     Path(user): Path<String>,

@@ -1,6 +1,6 @@
 //! The webhook pages: the list, delivery health, and every action that the API has.
 //!
-//! A secret is shown in the answer to the form that made it, this once; no URL ever holds it.
+//! A secret is shown once, in the response to the form that created it. No URL ever contains it.
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
@@ -49,7 +49,7 @@ enum Health {
     Untried,
     /// The last delivery went well.
     Healthy,
-    /// The last tries were in vain; it goes on trying.
+    /// The last attempts failed, and delivery is being retried.
     Failing,
     /// An administrator has switched it off.
     Paused,
@@ -102,7 +102,7 @@ impl<'a> FormResult<'a> {
         }
     }
 
-    /// What was sent by the form that goes to this address.
+    /// Returns the submitted form and its problem, if the form was posted to this path.
     fn by(self, path: &str) -> Option<(&'a Form, &'a Problem)> {
         self.sent.filter(|(form, _)| form.path() == path)
     }
@@ -217,7 +217,8 @@ fn kinds_in_short(ctx: &PageContext, kinds: Option<Kinds>) -> String {
     }
 }
 
-/// Where to and what of. The space of a webhook is chosen once, so it is asked only of a new one.
+/// Renders the fields for the destination and the events. A webhook's space cannot change, so only the form for a new webhook
+/// asks for it.
 fn fields(
     ctx: &PageContext,
     hook: Option<&Webhook>,
@@ -268,7 +269,7 @@ fn fields(
     }
 }
 
-/// The kinds that a form names; none for everything, kinds to come included.
+/// Returns the event kinds that a form selects, or `None` for all kinds, including future ones.
 fn events_of(form: &Form) -> Option<Vec<String>> {
     (form.text("which") == "some").then(|| form.all("events").to_vec())
 }
@@ -411,7 +412,7 @@ fn failure_reason(ctx: &PageContext, failure: Trouble) -> String {
     }
 }
 
-/// What can be done about it besides changing it.
+/// Renders the webhook's actions other than editing.
 fn actions(ctx: &PageContext, hook: &Webhook, result: FormResult<'_>) -> Markup {
     let locale = &ctx.locale;
     let own = path(hook.id);
@@ -470,7 +471,7 @@ fn actions(ctx: &PageContext, hook: &Webhook, result: FormResult<'_>) -> Markup 
     }
 }
 
-/// What came of a form of one webhook's page: another page, or this one with what is wrong.
+/// Responds to a form on a webhook's page: redirects on success, or shows the page with the error.
 async fn result_page<T>(
     admin_ctx: &AdminContext,
     id: WebhookId,
@@ -544,7 +545,7 @@ pub(crate) async fn rotate(
     }
 }
 
-/// Has one go on from a log index.
+/// Replays a webhook from a log index.
 pub(crate) async fn replay(
     admin_ctx: AdminContext,
     Path(hook): Path<String>,
@@ -572,7 +573,7 @@ pub(crate) async fn replay(
     result_page(&admin_ctx, id, &form, replayed.await, "replayed").await
 }
 
-/// What has a button of its own: on, off, a try, and away.
+/// Handles the actions that have their own button: enable, disable, test and delete.
 pub(crate) async fn decide(
     admin_ctx: AdminContext,
     Path((hook, action)): Path<(String, String)>,

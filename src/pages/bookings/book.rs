@@ -54,7 +54,7 @@ use crate::{
     },
 };
 
-/// A desk and a time that somebody is about to take.
+/// A desk and a time that the user is about to book.
 struct Selection {
     desk: DeskId,
     from: Instant,
@@ -64,7 +64,7 @@ struct Selection {
     moving: Option<BookingId>,
 }
 
-/// What is wrong with a choice on the timeline, as a message.
+/// The message for an invalid selection on the timeline.
 struct BadChoice(&'static str);
 
 impl Selection {
@@ -198,7 +198,7 @@ pub(crate) async fn confirm(
     Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
-/// What the rules would say, so that nobody is asked to confirm what will be refused.
+/// Dry-runs the rules, so that the user is not asked to confirm a booking that will be refused.
 async fn refusal_preview(ctx: &PageContext, selection: &Selection) -> Option<Problem> {
     let caller = ctx.caller()?;
     let dry_run = DryRunQuery {
@@ -378,7 +378,7 @@ fn waitlist_button(
     problem: &Problem,
     (desk, from, to): &(String, String, String),
 ) -> Markup {
-    // Nobody waits for what they have themselves.
+    // Do not offer the waitlist for the user's own booking.
     let has_it = own_booking(problem).is_some();
     let helps = !has_it
         && matches!(
@@ -531,7 +531,7 @@ pub(crate) async fn conflict_page(
     Ok(page.show(ctx))
 }
 
-/// A desk and its space, if they can be told.
+/// Returns a desk and its space, if they can be read.
 async fn place_of(ctx: &PageContext, desk: &str) -> Option<(Desk, Space)> {
     let desk: DeskId = desk.parse().ok()?;
     let place = ctx.service().desk_with_space(ctx.viewer(), desk);

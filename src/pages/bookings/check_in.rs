@@ -37,7 +37,8 @@ pub(crate) async fn to_booking(ctx: PageContext, Path(id): Path<String>, form: F
     }
 }
 
-/// Where the code on a desk leads. Looking changes nothing: one button checks in, and books the desk if it is free.
+/// Shows the page that a desk's code links to. Opening it changes nothing; one button checks in, and books the desk if it is
+/// free.
 pub(crate) async fn at_desk(
     ctx: PageContext,
     Path(desk): Path<String>,

@@ -44,10 +44,10 @@ use crate::{
     spaces::{DayParams, DeskState, SelectedTime, View, when},
 };
 
-/// How many seats are looked for if nobody says.
+/// The default number of seats to search for.
 const SEATS_OFFERED: usize = 2;
 
-/// A seat as the form has it.
+/// A seat as it appears in the form.
 #[derive(Default)]
 struct SeatLine {
     desk: DeskLine,
@@ -60,7 +60,7 @@ struct SeatLine {
 /// A desk by id and label.
 type DeskLine = (String, String);
 
-/// The page: what is suggested, or who sits where once desks are picked.
+/// Shows the suggested desks, or the seat assignment once desks are picked.
 pub(crate) async fn show(
     ctx: PageContext,
     Path(space): Path<String>,
@@ -338,7 +338,7 @@ fn seats_of(form: &Form) -> Vec<SeatRequest> {
     desks.map(seat).collect()
 }
 
-/// The form again, with what stands in the way beside each seat.
+/// Shows the form again, with each seat's conflict beside it.
 async fn conflicts_page(
     ctx: &PageContext,
     form: &Form,
@@ -415,7 +415,7 @@ pub(crate) async fn group(
         .and_then(|query| query.strip_prefix("done="));
     let is_open = |placed: &&BookingWithPlace| is_open(placed, now);
     let open = placed.iter().filter(is_open).count();
-    // Whoever comes back to this URL later is told only what still holds.
+    // The URL may be revisited later, so show the note only if it is still true.
     let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
     let main = html! {
         @if let Some(note) = note {
@@ -443,7 +443,7 @@ pub(crate) async fn group(
     Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
-/// Whether a booking is to come.
+/// Whether a booking is upcoming.
 pub(crate) fn is_open(placed: &BookingWithPlace, now: Instant) -> bool {
     let starts = placed.shown.details.booking.interval.starts();
     placed.shown.status == BookingStatus::Active && starts > now
@@ -470,7 +470,7 @@ fn seat_row(
     }
 }
 
-/// Cancels what of it can still be given up.
+/// Cancels the group's bookings that can still be cancelled.
 pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let (id, keyed) = (group_id(&id)?, form.write());

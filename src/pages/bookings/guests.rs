@@ -57,7 +57,7 @@ fn path(space: &Space) -> String {
     format!("/spaces/{}/guest", space.details.slug)
 }
 
-/// The inputs for a guest's name and address. `value` tells what a field holds.
+/// The inputs for a guest's name and address. `value` returns a field's value.
 pub(crate) fn guest_inputs(
     ctx: &PageContext,
     value: &dyn Fn(&str) -> String,

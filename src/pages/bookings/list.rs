@@ -31,9 +31,9 @@ const PAGE: usize = 20;
 /// As many upcoming bookings are read: nobody can be at more than one desk at a time, or book more than a year ahead.
 const UPCOMING_MAX: usize = 2_000;
 
-/// Which part of the bookings is looked at.
+/// The selection of bookings to show.
 struct ListParams {
-    /// None for what is to come; a status, or all, of the history.
+    /// `None` for upcoming bookings. Otherwise the history, filtered by a status or unfiltered.
     history: Option<Option<BookingStatus>>,
     before: Option<BookingId>,
     ignored: IgnoredParams,
@@ -72,7 +72,8 @@ impl ListParams {
     }
 }
 
-/// What is on now and to come, the next first. The service lists by when bookings were made, so the next may be on any page.
+/// Returns the current and upcoming bookings, soonest first. The service lists bookings by creation time, so the soonest may be
+/// on any page.
 pub(crate) async fn upcoming(
     ctx: &PageContext,
     caller: &Caller,
@@ -168,7 +169,8 @@ pub(crate) fn tabs(ctx: &PageContext, here: &str) -> Markup {
     }
 }
 
-/// Of what is to come, each series by its next booking alone; and how many more each has. Other lists show everything.
+/// In the upcoming list, collapses each series to its next booking and counts the remaining ones. Other lists show every
+/// booking.
 fn fold(
     placed: &[BookingWithPlace],
     is_upcoming: bool,

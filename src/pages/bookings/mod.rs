@@ -64,7 +64,7 @@ pub(super) async fn show(
     let query = query.unwrap_or_default();
     let param = |name: &str| links::parameter(&query, name);
     let is_cancelled = placed.shown.status == BookingStatus::Cancelled;
-    // Whoever comes back to this URL later is told only what still holds.
+    // The URL may be revisited later, so show the note only if it is still true.
     let note = param("done").filter(|what| match what.as_str() {
         "cancelled" => is_cancelled,
         "booked" | "titled" | "moved" | "back" | "here" | "ended" => !is_cancelled,
@@ -90,7 +90,7 @@ pub(super) async fn show(
     Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
-/// What a booking belongs to: links to its series, and to its group for whoever made that.
+/// Renders links to the booking's series and, for the organiser, to its group.
 async fn related_links(ctx: &PageContext, caller: &Caller, placed: &BookingWithPlace) -> Markup {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
@@ -112,13 +112,13 @@ async fn related_links(ctx: &PageContext, caller: &Caller, placed: &BookingWithP
     }
 }
 
-/// Whether a booking is not of the viewer, but of somebody whose bookings they manage.
+/// Whether a booking belongs to another user whose bookings the viewer manages.
 pub(super) fn is_anothers(ctx: &PageContext, placed: &BookingWithPlace) -> bool {
     let user = placed.shown.details.booking.user;
     ctx.caller().is_some_and(|caller| caller.user != user)
 }
 
-/// Whose a booking is: name and address, as far as the account has them.
+/// Renders the name and email address of a booking's user, where the account has them.
 pub(super) fn whose(user: Option<&User>) -> Markup {
     let name = user.and_then(|user| user.display_name.as_ref());
     let email = user.and_then(|user| user.email.as_ref());
@@ -135,7 +135,7 @@ fn booking_main(
 ) -> Markup {
     let locale = &ctx.locale;
     let is_anothers = is_anothers(ctx, placed);
-    // Who sees to somebody else's booking is not spoken to as if it were theirs.
+    // Staff who manage another user's booking are not addressed as its owner.
     let say = |id: &str| locale.t_for(id, is_anothers);
     let booking = &placed.shown.details.booking;
     let zone = &placed.shown.details.time_zone;
@@ -201,7 +201,7 @@ fn booking_main(
     }
 }
 
-/// What can be done with a booking that is to come: of one that is only held, to take it or to give it back.
+/// Renders the actions for an upcoming booking. A held booking can only be confirmed or declined.
 fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
@@ -221,7 +221,7 @@ fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
     }
 }
 
-/// The button that cancels. What it does can be undone as long as nobody else takes the desk, so it does not ask twice.
+/// Renders the cancel button. Cancelling can be undone until another user takes the desk, so it needs no confirmation.
 fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
     html! {
         form method="post" action={ "/bookings/" (id) "/cancel" } data-send {
@@ -254,7 +254,7 @@ pub(super) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
     }
 }
 
-/// Restores a cancelled booking, if its desk is still to be had.
+/// Restores a cancelled booking, if its desk is still available.
 pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
@@ -268,7 +268,7 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
     let call = || ctx.service().restore_booking(&caller, &keyed, &details);
     match write(call).await {
         (Ok(indexed), waited) => Ok(done(indexed.value.details.booking.id, "back", waited)),
-        // What is offered instead would be booked for the viewer, and not for whose booking it was.
+        // An alternative would be booked for the viewer, not for the booking's user or guest.
         (Err(failure), _) if booking.user != caller.user || booking.is_guest() => {
             Err(PageError::of_form(failure, &ctx, &form))
         }

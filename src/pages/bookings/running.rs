@@ -1,4 +1,4 @@
-//! What can be done with a booking now: check in, extend it, leave early or change desks.
+//! Actions on a running booking: check in, extend it, leave early or change desks.
 
 use axum::extract::Path;
 use maud::{Markup, html};

@@ -40,16 +40,16 @@ use crate::{
 };
 
 const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
-/// What is offered, by the names in forms and messages: how often, and every how many.
+/// The repeat options: the name in forms and messages, the frequency and the interval.
 const FREQUENCIES: [(&str, &str, u8); 3] = [
     ("week", "week", 1),
     ("fortnight", "week", 2),
     ("day", "day", 1),
 ];
-/// So many days after the first the offered end is.
+/// The number of days from the first date to the suggested end.
 const DAYS_OFFERED: i32 = 27;
 
-/// What fills the form: what was just submitted, with its result, or a working week.
+/// The source of the form's values: the last submission with its result, or a working week.
 #[derive(Default)]
 struct Sent<'a> {
     form: Option<&'a Form>,
@@ -63,7 +63,7 @@ impl Sent<'_> {
         self.form.and_then(|form| form.optional(name))
     }
 
-    /// Dates that are left out, those included that were found to stand in the way.
+    /// Returns the excluded dates, including those that had conflicts.
     fn except(&self) -> Vec<String> {
         let before = self.form.map_or(&[][..], |form| form.all("except"));
         let found = self.parts.iter().filter_map(|part| {
@@ -198,7 +198,7 @@ fn frequency(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>) -> Markup 
     }
 }
 
-/// Every occurrence that is refused, why, and what is free instead.
+/// Renders every refused occurrence with its reason and alternatives.
 fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Markup {
     let locale = &ctx.locale;
     html! {
@@ -286,7 +286,7 @@ fn request_of(form: &Form) -> SeriesRequest {
     }
 }
 
-/// The form again, with every time that stands in the way.
+/// Shows the form again, with every conflicting occurrence.
 async fn conflicts_page(ctx: &PageContext, form: &Form, failure: Failure) -> PageResult {
     let parts = match &failure {
         Failure::Refused(refused) => refused.parts.clone(),
@@ -329,7 +329,7 @@ pub(crate) async fn show(
         .as_deref()
         .and_then(|query| query.strip_prefix("done="));
     let open = placed.iter().filter(|placed| is_open(placed, now)).count();
-    // Whoever comes back to this URL later is told only what still holds.
+    // The URL may be revisited later, so show the note only if it is still true.
     let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
     let main = html! {
         @if let Some(note) = note {
@@ -369,7 +369,7 @@ fn describe_rule(locale: &Locale, rule: &Recurrence) -> String {
     )
 }
 
-/// The button that cancels all that are to come, or those from one on.
+/// Renders the button that cancels all upcoming occurrences, or those from a given one on.
 pub(crate) fn cancel_form(
     ctx: &PageContext,
     id: SeriesId,
@@ -385,7 +385,7 @@ pub(crate) fn cancel_form(
     }
 }
 
-/// Cancels what of it can still be given up, or what of that starts at a moment or later.
+/// Cancels the series' bookings that can still be cancelled, either all or those from a given time on.
 pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let request = SeriesCancelRequest {

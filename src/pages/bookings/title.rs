@@ -88,7 +88,7 @@ fn title_form(ctx: &PageContext, id: BookingId, value: &str, problem: Option<&Pr
     }
 }
 
-/// A page that shows the form again, with what is wrong with its title.
+/// Shows the form again, with the title's error.
 fn refused(ctx: &PageContext, problem: &Problem, form: &Markup) -> PageResult {
     let title = ctx.locale.t("title");
     let main = html! { section.narrow { h1 { (title) } (alert(ctx, Some(problem))) (form) } };

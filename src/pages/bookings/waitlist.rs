@@ -1,4 +1,4 @@
-//! Waitlist pages: joining, one's position, confirming a hold, and leaving.
+//! Waitlist pages: joining, the position in the list, confirming a hold, and leaving.
 
 use std::collections::BTreeSet;
 
@@ -43,7 +43,7 @@ pub(crate) fn wait_link(slug: &Slug, desk: &str, from: &str, to: &str) -> String
     links::with_query(&format!("/spaces/{slug}/wait"), pairs)
 }
 
-/// The page that asks what to wait for.
+/// Shows the form for joining a waitlist.
 pub(crate) async fn join_form(
     ctx: PageContext,
     Path(space): Path<String>,
@@ -130,7 +130,7 @@ fn places(ctx: &PageContext, when: &SelectedTime, hall: &Hall, kind: DeskKind) -
     }
 }
 
-/// What a desk must have; of one desk that is settled.
+/// Renders the choice of required amenities. There is no choice when waiting for one specific desk.
 fn with_features(
     ctx: &PageContext,
     when: &SelectedTime,
@@ -194,7 +194,7 @@ fn done(what: &str) -> Response<Body> {
     redirect(&format!("/waitlist?done={what}"), Vec::new())
 }
 
-/// What I wait for.
+/// Shows the member's waitlist entries.
 pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let caller = ctx.member()?.caller;
     let service = ctx.service();
@@ -252,7 +252,7 @@ fn row(ctx: &PageContext, placed: &WaitWithPlace) -> Markup {
     }
 }
 
-/// Where the desk would be.
+/// Describes the place that the entry waits for.
 fn place(ctx: &PageContext, placed: &WaitWithPlace) -> String {
     if let Some(desk) = &placed.desk {
         return desk.label.to_string();
@@ -268,7 +268,7 @@ fn place(ctx: &PageContext, placed: &WaitWithPlace) -> String {
         .t_of("wait-any", kind, &[("place", place.into())])
 }
 
-/// Which desk is held, and until when.
+/// Describes the held desk and the hold's expiry.
 pub(crate) fn held_until(ctx: &PageContext, placed: &BookingWithPlace, until: Instant) -> String {
     let locale = &ctx.locale;
     let time = locale.time(until, &placed.shown.details.time_zone);
@@ -281,7 +281,7 @@ pub(crate) fn held_until(ctx: &PageContext, placed: &BookingWithPlace, until: In
     locale.t_with(id, &[("desk", desk.into()), ("time", time.into())])
 }
 
-/// The button that takes what is held.
+/// Renders the button that confirms a hold.
 pub(crate) fn confirm_form(ctx: &PageContext, wait: WaitId) -> Markup {
     html! {
         form method="post" action={ "/waitlist/" (wait) "/confirm" } data-send {
@@ -313,7 +313,7 @@ pub(crate) async fn leave(ctx: PageContext, Path(id): Path<String>, form: Form) 
     }
 }
 
-/// Takes what is held.
+/// Confirms a hold.
 pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
     let (id, keyed) = (wait_id(&id)?, form.write());

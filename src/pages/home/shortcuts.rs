@@ -12,7 +12,7 @@ use crate::{
     spaces::DayParams,
 };
 
-/// So many days from today on are looked at: enough to reach the end of next week.
+/// The number of days searched from today, enough to reach the end of next week.
 const DAYS: usize = 14;
 
 /// The shortcuts of a space. `last` is the user's last desk there, and `booked` are the times at which they have one.

@@ -126,7 +126,7 @@ pub(crate) fn zones(places: &[Place]) -> Vec<(ZoneId, String)> {
     all
 }
 
-/// What a plan allows.
+/// Renders a plan's terms.
 pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[Place]) -> Markup {
     let list = |is_open: bool, names: Vec<String>| match (is_open, names.is_empty()) {
         (true, _) => locale.t("membership-all"),

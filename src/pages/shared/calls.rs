@@ -9,14 +9,15 @@ use mesto_service::{
 
 use super::context::PageContext;
 
-/// What was read, and whether it may be old.
+/// The result of a read, and whether it may be stale.
 pub struct Read<T> {
     pub indexed: Indexed<T>,
-    /// Whether nobody vouches for its freshness, because nobody leads at present.
+    /// Whether the result may be stale because there is currently no leader.
     pub stale: bool,
 }
 
-/// Reads linearizably; where nobody leads, what this node has is better than nothing, if the page says so.
+/// Reads linearizably. Without a leader, it falls back to this node's state and marks the result as stale, for the page to
+/// show.
 pub async fn read<T, F>(look: impl Fn(Consistency) -> F) -> Result<Read<T>, Failure>
 where
     F: Future<Output = Result<Indexed<T>, Failure>>,

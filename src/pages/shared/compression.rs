@@ -15,7 +15,7 @@ use flate2::Compression;
 use http_body_util::BodyExt;
 use mesto_api::middleware::compression::{accepts_gzip, gzip};
 
-/// What is smaller than this goes in one packet anyway.
+/// A smaller response fits in one packet anyway.
 const WORTHWHILE_BYTES: u64 = 1_000;
 
 /// The middleware that compresses responses.

@@ -25,12 +25,12 @@ pub struct PageContext {
     pub visitor: Visitor,
     pub context: Context,
     pub(super) app: Arc<App>,
-    /// What this browser continues its session with, if it has one.
+    /// The browser's refresh token, if it has one.
     pub(super) refresh_token: Option<Arc<str>>,
     pub(super) csrf_secret: [u8; 32],
     pub(super) secure: bool,
     pub(super) host: String,
-    /// Whether the request only reads, so that its address is one to come back to.
+    /// Whether the request only reads, so that its URL is safe to return to.
     pub(super) is_read: bool,
     /// The page of the submitted form. Shared with the error page, which knows nothing of forms.
     pub(super) form_page: Arc<OnceLock<String>>,
@@ -46,19 +46,19 @@ pub enum Visitor {
     Unknown(Failure),
 }
 
-/// A signed-in user, with what the pages call them.
+/// A signed-in user and their display name.
 #[derive(Debug, Clone)]
 pub struct Member {
     pub caller: Caller,
-    /// What to call them: the display name, or the email.
+    /// The name to show: the display name, or else the email address.
     pub name: String,
 }
 
 impl PageContext {
-    /// Who is signed in.
+    /// Returns the signed-in member.
     ///
     /// # Errors
-    /// Sends whoever is not to the sign-in page, and back afterwards if there is a page to come back to.
+    /// Redirects an anonymous visitor to the sign-in page, and back afterwards if there is a page to return to.
     pub fn member(&self) -> Result<&Member, PageError> {
         match &self.visitor {
             Visitor::Member(member) => Ok(member),
@@ -101,7 +101,7 @@ impl PageContext {
         self.caller().is_none_or(|caller| caller.is_stranger)
     }
 
-    /// Whom the page's reads are for.
+    /// Returns the viewer for the page's reads.
     #[must_use]
     pub fn viewer(&self) -> Viewer {
         self.caller().into()
@@ -112,7 +112,7 @@ impl PageContext {
     pub fn interval(&self, interval: Interval, zone: &TimeZoneName) -> String {
         let today = dates::local_date(Instant::from_ms(self.service().now_ms()), zone);
         let formatted = self.locale.interval(interval, zone, Some(today));
-        // Where it cannot be told, times are those of the place as ever.
+        // If the read fails, times stay in the space's local time.
         if self
             .service()
             .has_time_zones(self.is_stranger())
@@ -150,7 +150,7 @@ impl PageContext {
         }
     }
 
-    /// Where to sign in so that one comes back to what is shown.
+    /// Returns the sign-in URL that leads back to the current page.
     #[must_use]
     pub fn sign_in(&self) -> String {
         match self.back() {

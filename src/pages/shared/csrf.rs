@@ -1,8 +1,8 @@
 //! CSRF protection: the origin check, and the token in every form.
 //!
-//! A form that another site makes a browser send is refused twice: by what the browser says of its origin
-//! (`Sec-Fetch-Site`, `Origin`), and by a token that only our pages hold, for this browser and session. The cookies'
-//! `SameSite=Lax` is a third defence.
+//! A form that another site makes a browser send is refused twice: by the origin that the browser reports (`Sec-Fetch-Site`,
+//! `Origin`), and by a token that only our pages hold, for this browser and session. The cookies' `SameSite=Lax` is a third
+//! defence.
 
 use axum::http::{HeaderMap, HeaderValue};
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
@@ -113,8 +113,8 @@ pub(super) fn refused() -> Problem {
     )
 }
 
-/// Whether the browser says that a page of this origin sent it. A client that says nothing is no browser of today; the
-/// token stands against it alone.
+/// Whether the browser reports that a page of this origin sent the request. A client that sends neither header is not a current
+/// browser, and is checked by the token alone.
 pub(super) fn is_same_origin(headers: &HeaderMap) -> bool {
     let text = |name: &str| headers.get(name).map(|value| value.to_str().unwrap_or("?"));
     if let Some(site) = text("sec-fetch-site") {

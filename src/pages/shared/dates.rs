@@ -23,7 +23,7 @@ use super::{
 const DASH: &str = "–\u{2060}";
 
 impl Locale {
-    /// A date with its weekday: "Tuesday, 3 March". The year is said where it is not the present one.
+    /// A date with its weekday: "Tuesday, 3 March". The year is included unless it is the current one.
     #[must_use]
     pub fn date(&self, date: LocalDate) -> String {
         self.dated("date-long", date)
@@ -180,7 +180,7 @@ impl Locale {
 }
 
 impl Locale {
-    /// What a time zone is called among people: the city that it is named after, in the reader's language if there is a word.
+    /// Returns the city that a time zone is named after, in the reader's language if there is a translation.
     #[must_use]
     pub fn city(&self, zone: &TimeZoneName) -> String {
         let name = zone.as_str();
@@ -205,7 +205,7 @@ pub fn year(at: Instant) -> u16 {
     date.year().unsigned_abs()
 }
 
-/// The date so many days later, or earlier; none beyond the calendar.
+/// Adds a number of days, which may be negative. Returns `None` beyond the calendar.
 #[must_use]
 pub fn plus_days(date: LocalDate, days: i32) -> Option<LocalDate> {
     let date = civil(date)?.checked_add(days.days()).ok()?;
@@ -304,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn times_are_those_of_the_space() {
+    fn times_use_the_time_zone_of_the_space() {
         let zone: TimeZoneName = "Europe/Moscow".parse().expect("a zone");
         let at = |ms| Instant::from_ms(ms);
         // 2 March 2026, 15:00 and 21:00 UTC.
@@ -318,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn the_clock_of_twelve_hours_has_no_zero() {
+    fn twelve_hour_clock_has_no_hour_zero() {
         let american = locale("en", true);
         let shown = [0, 61, 720, 13 * 60 + 30].map(|minute| american.minute(minute));
         assert_eq!(

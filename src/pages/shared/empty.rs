@@ -4,7 +4,7 @@ use maud::{Markup, html};
 
 use super::{context::PageContext, links::with_query};
 
-/// A sentence, and links to what fills the page: each a path and a message. The first is the main one.
+/// Renders a sentence and links to the actions that fill the page, each a path and a message. The first link is the main one.
 pub(crate) fn empty_state(ctx: &PageContext, message: &str, links: &[(&str, &str)]) -> Markup {
     let locale = &ctx.locale;
     html! {

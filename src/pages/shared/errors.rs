@@ -1,8 +1,8 @@
 //! Error pages. They are made from the API's problems, so both report the same outcome.
 //!
-//! Handlers answer with a [`Problem`] like those of the API; the API's middleware asks here for its page where a person asked. What
-//! went wrong is said in the reader's language by its code, whether anything was changed by its outcome. Where asking again
-//! may help, the page does it by itself: a page is loaded again, a form is sent again under the same key.
+//! Handlers return a [`Problem`], as in the API, and the API's middleware calls this module to render it for a browser. The
+//! problem's code selects the message in the reader's language, and its outcome says whether anything was changed. If a retry
+//! may help, the page retries by itself: it reloads, or resends the form under the same key.
 
 use axum::{
     body::Body,
@@ -186,15 +186,15 @@ fn back_link(ctx: &PageContext) -> Markup {
     }
 }
 
-/// What went wrong, in a few words.
+/// Returns a problem's short title.
 #[must_use]
 pub fn title(locale: &Locale, problem: &Problem) -> String {
     i18n::translate_if_known(locale.language, &message(locale, problem, ""))
         .unwrap_or_else(|| problem.code().title().to_owned())
 }
 
-/// The message about a problem. Whoever has the desk themselves was not too slow, and who books for somebody is not told that
-/// they have a desk themselves: where there are words for that, they are taken.
+/// Returns the message id for a problem. A conflict with the user's own booking, and a booking made for another user, have
+/// their own wording, which is used if it exists.
 fn message(locale: &Locale, problem: &Problem, ending: &str) -> String {
     let code = id_part(problem.code().as_str());
     let is_own = problem.code() == Code::SlotTaken && problem.member("booking").is_some();
@@ -207,7 +207,7 @@ fn message(locale: &Locale, problem: &Problem, ending: &str) -> String {
     }
 }
 
-/// What went wrong, in a sentence or two, with what the problem says of this occurrence.
+/// Explains a problem in a sentence or two, with the details of this occurrence.
 #[must_use]
 pub fn explanation(locale: &Locale, problem: &Problem) -> String {
     if let Some(bytes) = problem
@@ -275,7 +275,7 @@ pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
     }
 }
 
-/// What is wrong with a field, in the reader's language; by its code where there are words for it.
+/// Returns a field's error in the reader's language, using the message for its code if there is one.
 #[must_use]
 pub fn field(locale: &Locale, error: &FieldError) -> String {
     let code = id_part(error.code);

@@ -1,11 +1,11 @@
 //! Form parsing, and the idempotency key that makes each submission count once. `csrf.rs` checks the form's origin.
 //!
-//! Each form carries a key that was drawn when it was rendered. What is proposed goes under that key and the values
-//! together: the same form sent twice, or again after a failure, is one and the same request; a form whose values were
-//! changed is another. Passwords are left out of it, since a fast hash of one would be worth stealing; a code is not, since
-//! it is good once.
+//! Each form carries a random key from when it was rendered. A proposal is deduplicated by that key and the values together, so
+//! the same form sent twice, or again after a failure, is one request, and a form with changed values is another. Passwords are
+//! excluded, because a fast hash of one would be worth stealing. A code is included, because it is valid only once.
 //!
-//! It also names the page that it stands in. The answer may be shown where forms go, which need not be a page to come back to.
+//! A form also names the page that contains it. The response may be shown at the form's target URL, which need not be a page
+//! that the user can return to.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -68,13 +68,13 @@ impl Form {
         }
     }
 
-    /// Where the form went.
+    /// Returns the path that the form was posted to.
     #[must_use]
     pub fn path(&self) -> &str {
         &self.path
     }
 
-    /// What is to be sent again if nobody knows what became of it: nothing if it has a password or a file.
+    /// Returns the fields to resubmit if the outcome is unknown, or `None` if the form has a password or a file.
     pub fn repeatable(&self) -> Option<impl Iterator<Item = (&str, &str)>> {
         let mut names = self.fields.keys();
         let is_lost = names.any(|name| is_secret(name) || name.starts_with(FILE_PREFIX));
@@ -86,7 +86,7 @@ impl Form {
         (!is_lost).then(|| pairs.chain([("key", self.key.as_str()), ("page", self.page.as_str())]))
     }
 
-    /// What makes the write safe to send twice.
+    /// Returns the idempotency data that makes the write safe to send twice.
     #[must_use]
     pub fn write(&self) -> Write {
         let mut canonical = String::new();
@@ -159,9 +159,9 @@ impl Form {
             values.into_iter().next().unwrap_or_default()
         };
         let (token, key, page) = (take("form"), take("key"), take("page"));
-        // Also for who is refused: they go back there to send it again.
+        // Set this for a refused form too, so that the user can go back and resend it.
         ctx.set_return_page(&page);
-        // Where the session was opened and the rest of the answer was lost, the form is sent again with the new cookies.
+        // If the session was opened and the rest of the response was lost, the form is sent again with the new cookies.
         let is_sign_in_retry = opens_session(&path) && ctx.is_anonymous_csrf_token(&token);
         if !ctx.is_valid_csrf_token(&token) && !is_sign_in_retry {
             return Err(csrf::refused());
@@ -177,7 +177,7 @@ impl Form {
     }
 }
 
-/// The field that stands for a file, so that the same form with another file is another request.
+/// Returns the field that represents a file, so that the same form with another file is another request.
 pub(super) fn stand_in_for_file(field: &str, bytes: &[u8]) -> (String, String) {
     let hash = blake3::hash(bytes).to_hex();
     (format!("{FILE_PREFIX}{field}"), hash.to_string())
@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_form_is_the_same_request_and_another_is_another() {
+    fn idempotency_key_depends_on_the_form_and_its_values() {
         let key = |form: &Form| form.write().key;
         let one = form("k", &[("desk", "A"), ("starts_at", "10")]);
         assert_eq!(key(&one), key(&one.clone()));
@@ -230,7 +230,7 @@ mod tests {
             key(&one),
             key(&form("k", &[("desk", "B"), ("starts_at", "10")]))
         );
-        // Where one value ends and the next begins cannot be confused.
+        // The boundaries between values are unambiguous.
         assert_ne!(
             key(&form("k", &[("a", "1;1:b=1:2")])),
             key(&form("k", &[("a", "1"), ("b", "2")]))

@@ -10,7 +10,7 @@ const LISTED_MAX: usize = 8;
 /// The most characters shown of each value.
 const SHOWN_CHARS_MAX: usize = 40;
 
-/// What was left out, each with the message that names its place in the filter.
+/// The ignored parameters, each with the message that names its filter field.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct IgnoredParams(Vec<(&'static str, String)>);
 
@@ -27,7 +27,7 @@ impl IgnoredParams {
         }
     }
 
-    /// What a value was understood as, or a note that it was not.
+    /// Returns the parsed value, or records the parameter as ignored if parsing failed.
     pub fn known<T>(
         &mut self,
         label: &'static str,
@@ -40,7 +40,7 @@ impl IgnoredParams {
         understood
     }
 
-    /// The words above the answer; nothing where everything was understood.
+    /// Renders the notice above the results, or nothing if all parameters were valid.
     #[must_use]
     pub fn show(&self, locale: &Locale) -> Markup {
         html! {

@@ -9,7 +9,7 @@ use super::{
     errors::{explanation, field, title},
 };
 
-/// One input of a form, with what was wrong with it.
+/// One input of a form, with its error.
 pub(crate) struct Input<'a> {
     pub(crate) name: &'a str,
     pub(crate) label: String,
@@ -87,7 +87,7 @@ pub(crate) fn choice(
     }
 }
 
-/// What went wrong with a form as a whole, above it.
+/// Renders the error of a whole form, for display above it.
 pub(crate) fn alert(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
     let Some(problem) = problem else {
         return html! {};

@@ -50,11 +50,11 @@ pub struct Page {
     /// The log index that it reflects.
     pub index: Option<u64>,
     pub status: StatusCode,
-    /// Whether what it shows may be old, because nobody leads at present.
+    /// Whether the content may be stale because there is currently no leader.
     pub stale: bool,
     /// Whether it needs the whole width.
     pub wide: bool,
-    /// Whether it shows what is never shown again.
+    /// Whether the page has content that is shown only once.
     pub once: bool,
 }
 
@@ -81,7 +81,7 @@ impl Page {
         self
     }
 
-    /// Of this log index, and perhaps stale.
+    /// Sets the log index that the page reflects, and whether it may be stale.
     #[must_use]
     pub fn at_index(mut self, index: u64, stale: bool) -> Self {
         self.index = Some(index);
@@ -123,8 +123,8 @@ impl Page {
     }
 }
 
-/// Makes the browser ask again by itself, scripts or not. A header, because a page that says so in its body cannot be
-/// left alone by those who read slowly: this one only stands where there is nothing yet to be read.
+/// Makes the browser reload, with or without scripts. It uses a header, because a refresh in the page's body is an obstacle for
+/// slow readers; the header is only set on pages that have nothing to read yet.
 pub(crate) fn set_refresh_header(headers: &mut HeaderMap) {
     headers.insert(
         HeaderName::from_static("refresh"),
@@ -166,7 +166,7 @@ pub(crate) fn set_security_headers(headers: &mut HeaderMap) {
     };
     put("content-security-policy", POLICY);
     put("permissions-policy", PERMISSIONS);
-    // With no referrer at all, browsers would not say of which origin a form is.
+    // With no referrer at all, browsers would not send a form's origin.
     put("referrer-policy", "same-origin");
     put("x-content-type-options", "nosniff");
     put("cross-origin-opener-policy", "same-origin");
@@ -190,7 +190,7 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
                 meta name="description" content=(locale.t("about"));
                 meta name="theme-color" content="#f4f5f1" media="(prefers-color-scheme: light)";
                 meta name="theme-color" content="#131917" media="(prefers-color-scheme: dark)";
-                // Nothing is painted before all of the page has come: what is centred or pushed to an edge would move.
+                // Block rendering until the whole page has arrived, or centred and edge-aligned elements would move.
                 link rel="expect" href="#say" blocking="render";
                 link rel="preload" href=(assets::address("onest-latin.woff2")) as="font" type="font/woff2" crossorigin;
                 @if locale.language.is_cyrillic() {

@@ -37,7 +37,7 @@ pub fn parameter(query: &str, name: &str) -> Option<String> {
         .map(|(_, value)| value.into_owned())
 }
 
-/// An instant as it stands in URLs and forms.
+/// Formats an instant for URLs and forms.
 #[must_use]
 pub fn instant(at: Instant) -> String {
     show_utc(at)
@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_in_a_query_cannot_get_out_of_it() {
+    fn query_values_are_escaped() {
         let link = with_query("/sign-in", [("next", "/a?b=c&d".to_owned())]);
         assert_eq!(link, "/sign-in?next=%2Fa%3Fb%3Dc%26d");
         assert_eq!(with_query("/", []), "/");

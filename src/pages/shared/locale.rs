@@ -13,10 +13,10 @@ pub(crate) const LANGUAGE_COOKIE: &str = "mesto_language";
 /// The cookie that remembers the colours.
 pub(crate) const THEME_COOKIE: &str = "mesto_theme";
 
-/// Light, dark, or what the device prefers.
+/// The colour theme: light, dark or the device's preference.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Theme {
-    /// What the device prefers.
+    /// The device's preference.
     #[default]
     Auto,
     Light,
@@ -52,7 +52,7 @@ pub struct Locale {
     /// The year that need not be said, if it is known.
     pub this_year: Option<u16>,
     pub theme: Theme,
-    /// Path and query of what is read, to come back to.
+    /// The path and query of the current page, for returning to it.
     pub here: String,
 }
 
@@ -61,7 +61,7 @@ impl Locale {
     #[must_use]
     pub fn of(headers: &HeaderMap, uri: &Uri) -> Self {
         let accepted = accepted(headers);
-        // Whoever plants a choice gains nothing, so it is taken with or without the prefix.
+        // An attacker gains nothing by planting a preference cookie, so the prefix is optional.
         let choice = |name| cookies::get(headers, name, false);
         let chosen = choice(LANGUAGE_COOKIE).and_then(Language::parse);
         let language = chosen.or_else(|| accepted.iter().find_map(|tag| closest(tag)));
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn the_most_wanted_language_that_there_is_counts() {
+    fn most_preferred_available_language_wins() {
         for (accept, language) in [
             ("ru-RU,ru;q=0.9,en;q=0.8", "ru"),
             ("en;q=0.5, ru", "ru"),
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn a_choice_is_remembered_and_nonsense_is_none() {
+    fn valid_choice_is_remembered_and_invalid_choice_is_ignored() {
         let cookie = |text| locale("ru", text);
         assert_eq!(cookie("a=b; mesto_language=en").language.tag(), "en");
         assert_eq!(cookie("mesto_language=xx").language.tag(), "ru");

@@ -10,7 +10,7 @@ use crate::PageResult;
 
 pub(crate) async fn show(ctx: PageContext) -> PageResult {
     let locale = &ctx.locale;
-    // It stands in for others, and nobody means to come back to it.
+    // This page substitutes for others, so it is never a return target.
     ctx.set_return_page("/");
     let main = html! {
         section.trouble data-offline {

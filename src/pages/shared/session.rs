@@ -1,11 +1,11 @@
 //! Browser sessions: the two token cookies, and the middleware that authenticates each page request.
 //!
-//! Access and refresh token live in cookies that no script can read. When the access token has expired, the node
-//! exchanges the refresh token by itself and the answer carries the new pair. A browser sends several requests at once,
-//! all with the old token; the exchange is made under a key that only this browser can name, so all of them get the same
-//! new pair, and none of them looks like a thief who uses a token twice.
+//! The access and refresh tokens are in cookies that scripts cannot read. When the access token has expired, the node exchanges
+//! the refresh token itself, and the response carries the new pair. A browser sends several requests at once, all with the old
+//! token. The exchange uses an idempotency key that only this browser can produce, so all of them get the same new pair and
+//! none looks like the reuse of a stolen token.
 //!
-//! Where the exchange cannot be decided at present, nobody is signed out: the visitor is unknown until it can.
+//! If the exchange cannot be decided right now, the user is not signed out: the visitor is unknown until it can be.
 
 use std::sync::Arc;
 
@@ -115,7 +115,7 @@ pub(crate) async fn middleware(
     // An error page has the navigation, so it needs the context.
     response.extensions_mut().insert(ctx);
     let headers = response.headers_mut();
-    // What a handler sets comes last, since it knows better: who signs in just now must not be signed out.
+    // The handler's cookies come last and take precedence, so that a user who has just signed in is not signed out.
     let theirs: Vec<HeaderValue> = headers
         .get_all(header::SET_COOKIE)
         .iter()
@@ -141,7 +141,7 @@ async fn authenticate(
     let refresh_token = sent(REFRESH_COOKIE);
     if let Some(token) = sent(ACCESS_COOKIE) {
         match service.authenticate(token).await {
-            // An API token stands for no session, so it opens no page.
+            // An API token has no session, so it cannot open pages.
             Ok(caller) if caller.session().is_ok() => {
                 return (member(app, caller).await, refresh_token.map(Arc::from));
             }
@@ -185,7 +185,7 @@ fn is_over(failure: &Failure) -> bool {
     }
 }
 
-/// What to call a user is for the eye only, so this node's state will do.
+/// Builds the visitor for a caller. The name is only displayed, so a local read is enough.
 async fn member(app: &App, caller: Caller) -> Visitor {
     let local = Consistency::LOCAL;
     match app.service().me(&caller, local).await {

@@ -21,7 +21,7 @@ use mesto_service::text::stored_amenity;
 
 use crate::shared::{dates, ignored_parameters::IgnoredParams, links, locale::Locale};
 
-/// How many slots are offered where no time is asked for: half a day at a desk.
+/// The default number of slots to offer: half a day at a desk.
 const SLOTS_OFFERED: usize = 4;
 /// A value of this length is no id or name, so the page reports it as unknown.
 const VALUE_CHARS_MAX: usize = 64;
@@ -66,7 +66,7 @@ impl ViewMode {
 /// The parsed query string. A missing or invalid parameter is `None`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct DayParams {
-    /// Which local date.
+    /// The local date.
     pub date: Option<LocalDate>,
     /// From which local minute.
     pub from: Option<u16>,
@@ -76,13 +76,13 @@ pub(crate) struct DayParams {
     pub end_day: u8,
     /// Whether all that is left of the date is wanted, instead of a start and an end.
     pub all_day: bool,
-    /// Which hall, by id.
+    /// The hall's id.
     pub hall: Option<String>,
-    /// Which zone, by id.
+    /// The zone's id.
     pub zone: Option<String>,
-    /// Which features a desk must have.
+    /// The amenities that a desk must have.
     pub features: Vec<String>,
-    /// Which kind of desk.
+    /// The kind of desk.
     pub kind: Option<DeskKind>,
     pub shape: ViewMode,
     /// Whether the URL names the view; otherwise it follows the kind that is shown.
@@ -94,7 +94,7 @@ pub(crate) struct DayParams {
 }
 
 impl DayParams {
-    /// What a URL asks for.
+    /// Parses the query string of a URL.
     #[must_use]
     pub(crate) fn parse(query: &str) -> Self {
         let mut params = Self::default();
@@ -165,8 +165,8 @@ impl DayParams {
         Some(end.minute) == self.to && (self.end_day..=self.nights()).contains(&end.day)
     }
 
-    /// The time of the booking that is being moved, if that is what is asked for. It is taken as it is: it may lie in an hour
-    /// that the clock shows twice, or on an earlier grid.
+    /// Returns the time of the booking that is being moved, if the parameters request that time. It is used unchanged, because
+    /// it may lie in a repeated hour or on an earlier grid.
     fn unchanged(&self, day: &Day) -> Option<TimeRange> {
         let time = TimeRange::from(day.moving?);
         let own = Self::at(time, &day.space.details.time_zone);
@@ -240,7 +240,7 @@ impl DayParams {
         self
     }
 
-    /// What is asked for where a time is known by both its ends.
+    /// Returns the parameters that select a time range.
     #[must_use]
     pub(crate) fn at(time: TimeRange, zone: &TimeZoneName) -> Self {
         let (from, to) = (
@@ -298,18 +298,18 @@ pub(crate) fn clock(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 
-/// What a desk is for a time.
+/// The state of a desk during a time range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum DeskState {
     /// Free for all of it.
     Free,
-    /// The viewer has it for some of it.
+    /// The viewer has booked the desk for part of the time.
     Mine,
     /// Another user's booking that is being moved occupies some of it.
     Present,
     /// Free for some of it.
     Partly,
-    /// Someone has it.
+    /// Another user has booked the desk.
     Taken,
     /// Blocked, or out of service.
     Blocked,
@@ -439,7 +439,7 @@ impl TimeRange {
         }
     }
 
-    /// What a desk with these cells is for this time.
+    /// Returns the state of a desk with these cells during this time range.
     #[must_use]
     pub(crate) fn state(&self, day: &Day, cells: &[Cell]) -> DeskState {
         let within: Vec<(Interval, Cell)> = self.within(day, cells).collect();

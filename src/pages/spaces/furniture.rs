@@ -37,7 +37,8 @@ impl Shape {
         }
     }
 
-    /// The chair, whoever sits on it, the top, what stands on that, and the signs of all states: the style shows those of its own.
+    /// Draws the chair, its occupant, the desk top, the items on it and the marks of all states. The style sheet shows only the
+    /// marks of the current state.
     pub(super) fn draw(self, features: &[&str], rotation: u16) -> Markup {
         let turn = (rotation != 0).then(|| format!("rotate({rotation})"));
         let back = (rotation != 0).then(|| format!("rotate(-{rotation})"));
@@ -100,14 +101,14 @@ pub(super) fn table_scale<'a>(desks: impl Iterator<Item = &'a Desk>) -> f64 {
             let (along, across) = if is_upright(one) { (dy, dx) } else { (dx, dy) };
             let room = (along / (own.half_width + others.half_width + 8.0))
                 .max(across / (own.half_depth + others.half_depth + 8.0));
-            // Two that stand on one another do not make all others vanish.
+            // Two overlapping desks must not shrink all others to nothing.
             scale = scale.min(room.max(0.2));
         }
     }
     scale
 }
 
-/// What a desk with its chair covers: left, top, right, bottom.
+/// Returns the bounds of a desk with its chair: left, top, right, bottom.
 pub(super) fn footprint(desk: &Desk, scale: f64) -> (f64, f64, f64, f64) {
     let (x, y) = (f64::from(desk.at.x), f64::from(desk.at.y));
     let (shape, scale) = (Shape::of(desk), scale_of(desk, scale));

@@ -24,7 +24,7 @@ impl Locale {
     }
 }
 
-/// What is said of a desk beside its label: its kind unless it is a plain desk, its capacity and its amenities.
+/// Returns the texts shown beside a desk's label: its kind unless it is a plain desk, its capacity and its amenities.
 pub(crate) fn traits(ctx: &PageContext, desk: &Desk) -> Vec<String> {
     let locale = &ctx.locale;
     let kind = desk.kind.0.map(|it| locale.t_of("desk-kind-name", it, &[]));

@@ -1,8 +1,8 @@
 //! The desk search page: every desk of a hall for a day and a time, as a floor plan, a table or a timeline.
 //!
-//! What is asked for is in the URL, so that it can be kept, shared, and used without scripts. What it asks for and is not
-//! there is left out, and said so. With scripts the plan is live: on each change of the space it asks for [`day`] and repaints what
-//! has changed; what a desk's state is, is decided here alone.
+//! The selection is in the URL, so it can be bookmarked, shared and used without scripts. Parameters that name something
+//! nonexistent are ignored with a notice. With scripts the plan is live: on each change of the space it fetches [`day`] and
+//! repaints the changed desks. Only this module decides a desk's state.
 
 mod choice;
 pub(crate) mod events;
@@ -98,7 +98,7 @@ pub(super) async fn choose_space(ctx: PageContext) -> PageResult {
     Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
-/// A day of a space as it was asked for: what the page shows, and what keeps it live.
+/// The requested day of a space, as used by the page and its live updates.
 struct Found {
     read: Read<Day>,
     params: DayParams,
@@ -182,7 +182,7 @@ pub(super) async fn show(
         .show(&ctx))
 }
 
-/// What has become of every desk, for the script that keeps the plan live.
+/// Returns the current state of every desk, for the script that keeps the plan live.
 pub(super) async fn day(
     ctx: PageContext,
     Path(space): Path<String>,
@@ -318,13 +318,14 @@ impl<'a> View<'a> {
         in_zone && is_of_kind && self.params.features.iter().all(has)
     }
 
-    /// Whether it is somebody else's booking that is to be moved.
+    /// Whether the booking being moved belongs to another user.
     fn moves_anothers(&self) -> bool {
         let moving = self.moving;
         moving.is_some_and(|moving| is_anothers(self.ctx, moving))
     }
 
-    /// What a desk is for the chosen time. That of the booking that is to be moved can be had, and is its holder's all the same.
+    /// Returns a desk's state for the chosen time. The desk of a booking that is being moved counts as available, but is still
+    /// shown as its holder's.
     pub(super) fn state(&self, desk: &Desk, cells: &[Cell]) -> DeskState {
         let Some(chosen) = self.chosen_for(desk) else {
             return DeskState::Closed;
@@ -375,7 +376,7 @@ impl<'a> View<'a> {
         self.people_at(desk).map(|names| shortened(&names))
     }
 
-    /// What follows a desk's state: why it is blocked, or who is there.
+    /// Returns the note after a desk's state: the reason for its block, or the people at it.
     pub(super) fn note(&self, desk: &Desk, state: DeskState) -> Option<String> {
         let why = self.why_blocked(desk, state).map(str::to_owned);
         why.or_else(|| self.people_at(desk))
@@ -417,7 +418,7 @@ impl<'a> View<'a> {
         own.next().map(|zone| zone.name.as_str())
     }
 
-    /// Where a desk can be booked, or a booking moved to it: for as much of the chosen time as is free in one piece.
+    /// Returns the link that books a desk, or moves a booking to it, for as much of the chosen time as is contiguously free.
     pub(super) fn book_link(&self, desk: &Desk, cells: &[Cell]) -> Option<String> {
         let part = self.chosen_for(desk)?.free_part(self.day, cells)?;
         let mut pairs = vec![
@@ -738,7 +739,7 @@ pub(super) fn shortened(name: &str) -> String {
     format!("{}…", start.trim_end())
 }
 
-/// What a feature is called; one that has no word of ours is called by its name.
+/// Returns an amenity's translated name, or its own name if there is no translation.
 pub(super) fn feature_name(ctx: &PageContext, feature: &Amenity) -> String {
     if !feature.is_slug() {
         return feature.to_string();

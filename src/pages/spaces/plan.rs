@@ -1,8 +1,8 @@
 //! The floor plan view: a hall drawn as SVG.
 //!
-//! What a desk is, is drawn and not only coloured: at a free one stands an empty chair; at a taken one somebody sits and
-//! the top is hatched; one's own has a tick; a blocked one is crossed out; one that is free for a part of the time has a
-//! clock. Each desk says the same in words. Without scripts a desk that can be had is a link to the page that books it.
+//! A desk's state is shown by shape as well as colour: a free desk has an empty chair, a taken desk has a person and a hatched
+//! top, the viewer's own has a tick, a blocked desk is crossed out, and a partly free desk has a clock. Each desk also gives
+//! its state as text. Without scripts, an available desk is a link to the page that books it.
 //!
 //! Coordinates are the plan's own. The plan is fitted to the screen; "Zoom in" draws it large enough to read, and it scrolls.
 
@@ -34,7 +34,7 @@ pub(crate) struct DrawnDesk<'a> {
     pub(crate) state: DeskState,
     /// Its slots, a letter each, for the script that keeps the plan live.
     pub(crate) cells: String,
-    /// Where it can be booked.
+    /// The link that books the desk.
     pub(crate) link: Option<String>,
     /// For when, in words.
     pub(crate) when: Option<String>,
@@ -54,7 +54,7 @@ pub(crate) struct DrawnDesk<'a> {
 pub(crate) struct Drawing<'a> {
     pub(crate) hall: &'a Hall,
     pub(crate) spots: Vec<DrawnDesk<'a>>,
-    /// What the drawing is called.
+    /// The drawing's label.
     pub(crate) label: String,
     /// Whether desks can be chosen; else it is a picture.
     pub(crate) live: bool,
@@ -87,7 +87,7 @@ impl<'a> View<'a> {
     }
 }
 
-/// The plan with what goes beside it.
+/// Renders the plan and the content beside it.
 pub(super) fn show(view: &View<'_>) -> Markup {
     let locale = &view.ctx.locale;
     let Some(hall) = view.hall() else {
@@ -148,7 +148,7 @@ fn legend(view: &View<'_>) -> Markup {
     }
 }
 
-/// What is said of the desk that was picked. A script fills it; without one nobody sees it.
+/// Renders the card for the selected desk. A script fills it; without scripts it stays hidden.
 fn card(view: &View<'_>) -> Markup {
     let locale = &view.ctx.locale;
     let Some(chosen) = view.chosen else {

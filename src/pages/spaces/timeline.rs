@@ -1,8 +1,8 @@
 //! The timeline view: desks down, slots across, to pick several slots at once. Each slot length has its own table.
 //!
-//! Each free cell is a checkbox with its slot, so that picking and booking work without scripts; a script makes a stroke
-//! over several cells out of it. Cells of one desk that follow each other make a booking. What is not free but may become so
-//! has its checkbox too, hidden, for the script that follows what others book.
+//! Each free cell is a checkbox with its slot, so that picking and booking work without scripts; a script adds dragging over
+//! several cells. Consecutive cells of one desk make a booking. A cell that is not free but may become free has a hidden
+//! checkbox, for the script that tracks other users' bookings.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +16,7 @@ use mesto_service::spaces::{day::Cell, schedule::Slot};
 use super::{View, cell_code, kinds::capacity};
 use crate::shared::links;
 
-/// So many desks at the most; a larger hall is filtered by zone or feature.
+/// The maximum number of desks shown. A larger hall is filtered by zone or feature.
 const DESKS_MAX: usize = 80;
 
 /// Shorter slots are drawn narrow, and only the full hours are named.
@@ -107,7 +107,7 @@ fn table(view: &View<'_>, minutes: u16, rows: &[Row<'_>], has_others: bool) -> M
 fn one(view: &View<'_>, labelled_by: &str, desk: DeskId, slot: &Slot, cell: Cell) -> Markup {
     let locale = &view.ctx.locale;
     let is_free = cell == Cell::Free;
-    // What is over or closed becomes free by nothing that others do.
+    // A past or closed slot cannot become free through other users' actions.
     let may_be_free = !matches!(cell, Cell::Over | Cell::Closed);
     let value = || format!("{desk}.{}", links::instant(slot.interval.starts()));
     let why = view.day.why_blocked(desk, slot.interval);
@@ -122,7 +122,7 @@ fn one(view: &View<'_>, labelled_by: &str, desk: DeskId, slot: &Slot, cell: Cell
     }
 }
 
-/// The message that says what a cell is.
+/// Returns the id of the message for a cell's state.
 const fn state_of(cell: Cell) -> &'static str {
     match cell {
         Cell::Free => "state-free",

@@ -15,7 +15,7 @@ use crate::{
 
 /// A time, with the day on which it begins.
 pub(crate) struct SelectedTime {
-    /// What else the URL asks for.
+    /// The URL's other parameters.
     pub(crate) params: DayParams,
     pub(crate) day: Day,
     pub(crate) time: TimeRange,
@@ -25,7 +25,7 @@ pub(crate) struct SelectedTime {
     pub(crate) stale: bool,
 }
 
-/// The time that a URL names. Where the space is not open on that day, its plan says so.
+/// Returns the time that a URL names. If the space is closed on that day, its plan page says so.
 pub(crate) async fn when(
     ctx: &PageContext,
     space: &str,

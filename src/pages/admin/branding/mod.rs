@@ -27,7 +27,7 @@ use crate::{
     },
 };
 
-/// `--brand` of the style sheet. A colour input cannot be empty, so this value stands for no accent.
+/// `--brand` of the style sheet. A colour input cannot be empty, so this value means no accent.
 const DEFAULT_ACCENT: &str = "#0d6854";
 /// The `accept` attribute of an input for images. With it, an iPhone converts its HEIC photos to JPEG.
 pub(super) const IMAGE_TYPES: &str = "image/png,image/jpeg,image/webp";

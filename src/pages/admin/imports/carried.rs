@@ -34,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_comes_back_whole_or_not_at_all() {
+    fn file_round_trips_completely_or_not_at_all() {
         let file: Vec<u8> = (0..=255).cycle().take(10_000).collect();
         let text = pack(&file);
         assert_eq!(unpack(&text, file.len()), Ok(file.clone()));

@@ -4,7 +4,7 @@ use mesto_service::imports::file::{Field, FileError, MAX_COLUMNS, MAX_FILE_BYTES
 
 use crate::shared::{i18n::translate_if_known, locale::Locale};
 
-/// What a column holds.
+/// Returns the translated name of a column's field.
 pub(super) fn field_name(locale: &Locale, field: Field) -> String {
     locale.t(&format!("import-field-{}", field.name().replace('_', "-")))
 }

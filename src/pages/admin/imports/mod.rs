@@ -43,7 +43,7 @@ const FORM_BYTES_MAX: usize = MAX_FILE_BYTES / 3 * 4 + (1 << 20);
 /// The refused rows of a file, each with its reason.
 const REFUSED_BYTES_MAX: usize = 8 * MAX_FILE_BYTES;
 
-/// What is imported, and from which page.
+/// The target of an import, and the page that started it.
 pub(super) struct Target {
     pub kind: Kind,
     /// The slug of the space; blank if none is chosen yet.

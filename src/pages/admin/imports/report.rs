@@ -1,4 +1,4 @@
-//! The report of an import or its dry run: the numbers, the refused rows, and where to go on.
+//! The report of an import or its dry run: the numbers, the refused rows, and the next steps.
 
 use std::collections::HashMap;
 

@@ -38,7 +38,7 @@ pub(super) const NAMES: [&str; 11] = [
     "public_url",
 ];
 
-/// A digest of the stored values, by which a form notices that somebody else has saved first. Secrets have no value here.
+/// A digest of the stored values, by which a form detects that another user has saved first. Secrets have no value here.
 pub(super) fn version(view: &ConfigView) -> String {
     let stored = NAMES.map(|name| setting(view, name).and_then(|it| it.stored.as_ref()));
     blake3::hash(format!("{stored:?}").as_bytes()).to_hex()[..16].to_owned()

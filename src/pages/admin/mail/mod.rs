@@ -32,7 +32,7 @@ use crate::{
 
 pub(super) const PATH: &str = "/admin/mail";
 
-/// The event that the page answers.
+/// The event that the page responds to.
 #[derive(Clone, Copy)]
 enum After<'a> {
     Opening(&'a str),
@@ -42,7 +42,7 @@ enum After<'a> {
     Test(&'a Form, &'a Result<String, Problem>),
 }
 
-/// Tells an administrator that emails reach nobody, if that is so. Nobody else can change it, so they are told nothing.
+/// Warns an administrator if emails are not delivered. Other users cannot fix that, so they see no warning.
 pub(crate) fn not_set_up(ctx: &PageContext) -> Markup {
     let is_admin = ctx.caller().is_some_and(|it| it.role == Role::Admin);
     html! {

@@ -28,7 +28,7 @@ use crate::{
 
 const PATH: &str = "/admin/setup";
 
-/// What is worth doing after the steps: a path, its title and its explanation.
+/// Suggestions for after the setup steps: a path, its title and its explanation.
 const FURTHER: [(&str, &str, &str); 3] = [
     ("/admin/settings", "setup-settings", "setup-settings-why"),
     ("/admin/identity-providers", "sso", "setup-sso-why"),
@@ -170,7 +170,7 @@ async fn active_spaces(ctx: &PageContext) -> Result<Vec<Space>, Failure> {
     Ok(spaces)
 }
 
-/// All steps, with what is done and what comes next.
+/// Shows all steps, marking the completed ones and the next one.
 pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     let (ctx, progress) = (&admin_ctx.ctx, Progress::read(&admin_ctx).await?);
     let (locale, space) = (&ctx.locale, space_in(query.as_deref()));

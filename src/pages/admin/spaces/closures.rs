@@ -6,7 +6,7 @@ use mesto_service::{Failure, FieldError};
 
 use crate::shared::form::Form;
 
-/// What may stand between the two dates of a range.
+/// The separators allowed between the two dates of a range.
 const RANGE_MARKS: [&str; 16] = [
     "--", "-", "‑", "–", "—", "−", "...", "..", "…", "/", "to", "until", "till", "through", "по",
     "до",
@@ -75,7 +75,7 @@ fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     lines.filter(|(_, line)| !line.is_empty())
 }
 
-/// A line without a date goes on as it is, and is refused with the rest of the form.
+/// A line without a date is passed on unchanged, and is refused with the rest of the form.
 fn parse(line: &str) -> ClosureBody {
     let line = &mesto_service::text::clean(line);
     let (date, rest) = leading_date(line).unwrap_or((line, ""));

@@ -55,10 +55,10 @@ static TIME_ZONES: LazyLock<Vec<String>> = LazyLock::new(|| {
     names
 });
 
-/// What the form starts with.
+/// The form's initial values.
 pub(in crate::admin) struct Suggested<'a> {
     pub name: &'a str,
-    /// That of another space. Without it, the script takes the browser's.
+    /// The time zone of another space. Without it, the script uses the browser's.
     pub time_zone: Option<&'a str>,
 }
 

@@ -13,12 +13,13 @@ use crate::{
     shared::{calls::read, form::Form},
 };
 
-/// Among so many bookings an example is looked for.
+/// The maximum number of bookings that are searched for an example.
 const EXAMPLES_MAX: usize = 100;
 /// The field that names the zone of which its sender has been warned.
 const CONFIRMED: &str = "confirmed_time_zone";
 
-/// What a form must say before it is saved, if it changes the time zone of a space with bookings and has not said so yet.
+/// Returns the warning to show before saving a form that changes the time zone of a space with bookings, unless the form has
+/// already shown it.
 pub(super) async fn warning(
     admin_ctx: &AdminContext,
     space: &str,

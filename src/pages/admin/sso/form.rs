@@ -34,7 +34,7 @@ use crate::{
 /// How many empty rows follow the mappings.
 const EMPTY_ROWS: usize = 3;
 
-/// Values of a `select` with their words, or values of a claim with those of a `select`.
+/// The values of a `select` with their labels, or the values of a claim with the `select` values that they map to.
 type Pairs = Vec<(String, String)>;
 
 pub(super) async fn fields(

@@ -156,7 +156,7 @@ pub(super) async fn live(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     Ok(([(header::CACHE_CONTROL, "no-store")], Json(body)).into_response())
 }
 
-/// Checks somebody in.
+/// Checks a user in.
 pub(super) async fn record_arrival(
     staff_ctx: StaffContext,
     Path(id): Path<String>,

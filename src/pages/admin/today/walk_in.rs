@@ -20,7 +20,7 @@ use crate::{
     shared::{calls::write, form::Form, layout::redirect, links},
 };
 
-/// The browser sends it by itself: a refusal is then a page of its own, whose script keeps it live.
+/// The browser submits this form without a script, so a refusal is a separate page, whose script keeps it live.
 pub(super) fn form(screen: &Screen<'_>, sent: Option<(&Form, &Problem)>) -> Markup {
     let (ctx, locale) = (screen.ctx, &screen.ctx.locale);
     let problem = sent.map(|(_, problem)| problem);

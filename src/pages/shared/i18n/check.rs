@@ -97,7 +97,7 @@ fn placeholders(source: &str) -> BTreeSet<&str> {
         .collect()
 }
 
-/// A translation shows what English shows. It need not select by what English selects by.
+/// A translation must display the same variables as English, but need not use the same selectors.
 fn variable_faults(source: &str, english: &str) -> Vec<String> {
     let (ours, theirs): (BTreeSet<_>, BTreeSet<_>) =
         (variables(source).collect(), variables(english).collect());
@@ -180,7 +180,7 @@ fn plural_faults(source: &str, categories: &BTreeMap<String, Vec<u32>>) -> Vec<S
                 _ => {}
             }
         }
-        // Where `other` is only for fractions, it can stand for one more category.
+        // If `other` is only for fractions, it can cover one more category.
         let spare = variants.contains_key("other") && !categories.contains_key("other");
         if missing.len() > usize::from(spare) {
             found.push(format!("lacks the plural forms {missing:?}"));

@@ -44,7 +44,7 @@ impl Language {
         self.texts().tag
     }
 
-    /// What its speakers call it.
+    /// Returns the language's native name.
     #[must_use]
     pub fn name(self) -> &'static str {
         NAMES[self.0]
@@ -84,7 +84,7 @@ pub fn translate(language: Language, id: &str, with: &[(&str, FluentValue<'_>)])
     language.texts().format(id, args)
 }
 
-/// A message of a family that follows what exists elsewhere (codes, features), or nothing where there is none.
+/// Translates a message of a family with derived names (codes, features), or returns `None` if it does not exist.
 #[must_use]
 pub fn translate_if_known(language: Language, id: &str) -> Option<String> {
     has_message(language, id).then(|| language.texts().get(id))

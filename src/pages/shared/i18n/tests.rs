@@ -14,7 +14,7 @@ use super::{
     *,
 };
 
-/// Families whose names follow what exists elsewhere, and so do not stand in the sources.
+/// Message families whose names are derived at run time, and so do not appear in the sources.
 const FAMILIES: &[&str] = &[
     "problem-",
     "field-",
