@@ -90,7 +90,7 @@ pub(super) struct InviteArgs {
 
 #[derive(Debug, Args)]
 pub(super) struct ResetPasswordArgs {
-    /// Also revoke its API tokens, calendar feed and two-factor authentication, so that whoever had the account keeps nothing
+    /// Also revoke its API tokens, calendar feed and two-factor authentication, so that the previous holder keeps no access
     #[arg(long)]
     take_over: bool,
     #[command(flatten)]
@@ -369,12 +369,12 @@ fn user_path(id_or_email: &str) -> String {
     format!("/api/v1/admin/users/{}", escape(id_or_email))
 }
 
-/// Where the role of an account is set.
+/// Returns the API path for setting an account's role.
 pub(crate) fn role_path(email: &str) -> String {
     format!("{}/role", user_path(email))
 }
 
-/// Percent-encodes whatever might end a path segment or be taken for something else.
+/// Percent-encodes the characters that could end a path segment or have another special meaning.
 fn escape(segment: &str) -> String {
     let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~@".contains(&byte);
     segment

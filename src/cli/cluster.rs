@@ -37,7 +37,7 @@ pub(super) enum ClusterCommand {
     Snapshot(NodeArgs),
     /// Print a token with which one machine can join: see `mesto join`
     ///
-    /// Whoever spends it gets the cluster's secrets and all its data, so pass it on as you would a password.
+    /// Anyone who uses the token gets the cluster's secrets and all its data, so treat it like a password.
     Token(TokenArgs),
     /// Let a new node join; it must be running, empty, and have a number that was never used
     AddNode(AddNodeArgs),
@@ -130,10 +130,10 @@ pub(super) struct AddNodeArgs {
     /// The number of the new node
     #[arg(long, value_name = "N")]
     id: u64,
-    /// Where clients reach it
+    /// The node's address for clients
     #[arg(long, value_name = "HOST:PORT")]
     http: Address,
-    /// Where the other nodes reach it
+    /// The node's address for the other nodes
     #[arg(long, value_name = "HOST:PORT")]
     peer: Address,
     /// The node serves clients and forwards their writes, but never votes or leads
@@ -158,10 +158,10 @@ pub(super) struct UpdateNodeArgs {
     /// The number of the node
     #[arg(long, value_name = "N")]
     id: u64,
-    /// Where clients reach it from now on
+    /// The node's new address for clients
     #[arg(long, value_name = "HOST:PORT", group = "address")]
     http: Option<Address>,
-    /// Where the other nodes reach it from now on
+    /// The node's new address for the other nodes
     #[arg(long, value_name = "HOST:PORT", group = "address")]
     peer: Option<Address>,
     #[command(flatten)]
@@ -215,8 +215,8 @@ async fn init(args: &InitArgs) -> anyhow::Result<()> {
 
 /// Bootstraps a cluster, and returns a line that reports the result.
 ///
-/// Never bootstraps beside a cluster that exists: every node is asked first, and one that cannot
-/// be asked might be the one that remembers.
+/// Bootstraps a cluster only if none exists. Every node is queried first, and an unreachable node blocks the bootstrap because
+/// it might belong to a cluster.
 pub(super) async fn bootstrap(
     client: &Client,
     timeout: Duration,
@@ -250,7 +250,7 @@ pub(super) async fn bootstrap(
     ))
 }
 
-/// What one node says about itself, waiting for its process to answer.
+/// Fetches one node's own view, waiting until its process responds.
 async fn view_of(client: &Client, node: &Address, deadline: Instant) -> anyhow::Result<Value> {
     loop {
         let failure = match client

@@ -253,7 +253,7 @@ fn read_line(key: &str) -> anyhow::Result<String> {
     Ok(line.to_owned())
 }
 
-/// Hides what is typed at the terminal, until it is dropped.
+/// Turns off the terminal's echo until it is dropped.
 struct NoEcho;
 
 impl NoEcho {
@@ -269,7 +269,7 @@ impl Drop for NoEcho {
     }
 }
 
-/// The body of a successful answer. Each wrong key of another answer gets a line.
+/// Returns the body of a successful response. Otherwise the error has one line for each invalid key.
 fn success(answer: Answer, outcome: &str) -> anyhow::Result<Value> {
     if answer.is_success() {
         return Ok(answer.body);

@@ -1,8 +1,7 @@
 //! `mesto demo`: creates the example space and the example accounts.
 //!
-//! They go in through the public API, as an administrator would do it by hand, so the example is
-//! also a test of what can be done by hand. What exists already is left as it is: a visitor may
-//! have moved a desk.
+//! The example data is created through the public API, as an administrator would create it, so it also tests that API. Existing
+//! data is left unchanged, because a visitor may have moved a desk.
 //!
 //! The passwords are public. `mesto demo` is the only way to these accounts; no node creates them
 //! by itself, and the command refuses a cluster that is in use.
@@ -22,7 +21,7 @@ pub const MEMBER: (&str, &str) = ("member@example.com", "member-example-password
 const PLAN: &str = "Flex 200";
 const ASSIGNED_DESK: &str = "B-16";
 
-/// How far apart two desks of a row stand, in plan units (centimetres).
+/// The distance between two desks in a row, in plan units (centimetres).
 const ROW_STEP: u32 = 150;
 
 /// Names an account or a space that is not the example's, if the cluster has one.
@@ -47,7 +46,7 @@ async fn first_page(client: &Client, path: &str) -> Result<Vec<Value>, ClientErr
     Ok(page["items"].as_array().cloned().unwrap_or_default())
 }
 
-/// Creates what does not exist yet; answers what was done, in lines for people.
+/// Creates the missing example data, and returns lines of text that describe the actions.
 pub async fn fill(client: &Client) -> Result<Vec<String>, ClientError> {
     let (line, created) = create_space(client).await?;
     let mut lines = vec![line];
@@ -115,7 +114,7 @@ async fn add_memberships(client: &Client, space: &Value) -> Result<Vec<String>, 
     Ok(lines)
 }
 
-/// Returns what was done, and the space if all of it was created now.
+/// Returns a description of the action, and the space if this call created all of it.
 async fn create_space(client: &Client) -> Result<(String, Option<Value>), ClientError> {
     // Unlike the public route, this one also finds an archived space.
     let there = client
@@ -466,7 +465,7 @@ mod tests {
     }
 
     #[test]
-    fn no_two_desks_stand_on_one_another() {
+    fn no_two_desks_overlap() {
         for hall in halls() {
             let places: Vec<(u64, u64)> = desks(&hall)
                 .iter()

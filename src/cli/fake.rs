@@ -1,7 +1,7 @@
 //! A fake cluster for tests of the commands.
 //!
-//! Its nodes answer as the API specifies, each from its own memory. They do not replicate, and some tests need exactly that: a load
-//! generator that sees no double booking there would not see one anywhere.
+//! Its nodes respond as the API specifies, each from its own memory. They do not replicate, and some tests need exactly that: a
+//! load generator that sees no double booking there would not see one anywhere.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
@@ -21,7 +21,7 @@ use parking_lot::Mutex;
 use serde_json::{Value, json};
 use tokio::sync::oneshot;
 
-/// What one node remembers, and what tests tell it.
+/// The state of one fake node, including the behaviour that tests configure.
 #[derive(Debug, Default)]
 pub(crate) struct Memory {
     pub(crate) id: u64,
@@ -29,16 +29,16 @@ pub(crate) struct Memory {
     pub(crate) cluster: Option<String>,
     /// Every request: method, path, idempotency key, bearer token.
     pub(crate) requests: Vec<(String, String, String, String)>,
-    /// So many requests are answered 503 before the next one is served.
+    /// The number of requests that get a 503 before the next one is served.
     pub(crate) unavailable: u32,
-    /// Bookings are answered with this status instead.
+    /// If set, booking requests get this status instead.
     pub(crate) broken_bookings: Option<u16>,
     pub(crate) spaces: BTreeMap<String, Value>,
     pub(crate) roles: BTreeMap<String, String>,
     pub(crate) members: BTreeSet<u64>,
-    /// Who it says leads, until it has been waited for to be ready: one that is gone.
+    /// A dead leader that the node keeps reporting until a client has waited for its readiness.
     pub(crate) former_leader: Option<u64>,
-    /// So many requests to add a node are answered 503 because it is still being sent the state.
+    /// The number of requests to add a node that get a 503 because the node is still receiving the state.
     pub(crate) catching_up: u32,
     /// Its backup, which is never valid, ends with a broken connection.
     pub(crate) cuts_backups: bool,

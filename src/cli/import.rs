@@ -27,7 +27,7 @@ const SOME_REFUSED: u8 = 3;
 
 #[derive(Debug, Args)]
 pub(super) struct ImportArgs {
-    /// What the file lists
+    /// The kind of records in the file
     #[arg(value_parser = ["members", "desks", "bookings"])]
     kind: String,
     /// A CSV, TSV or XLSX file; for bookings, also an iCalendar file

@@ -50,10 +50,10 @@ use mesto_service::replica::{FORMATS, VERSION};
 
 use crate::COMMIT;
 
-/// How long a client command tries, unless told otherwise.
+/// The default timeout of a client command.
 const DEFAULT_TIMEOUT_S: u64 = 15;
 
-/// What `--version` prints behind the name.
+/// The text that `--version` prints after the name.
 static BUILD: LazyLock<String> = LazyLock::new(|| {
     let [lowest, highest] = FORMATS;
     format!("{VERSION} (commit {COMMIT}, formats {lowest} to {highest})")
@@ -165,10 +165,9 @@ enum Command {
     ///
     /// An archive is restored on trial, chain by chain, into a temporary directory (TMPDIR).
     ///
-    /// Of a data directory, it reads every record of the log and of the state, and compares checksums and the state's digest.
-    /// It changes nothing of what is there, but works on a copy beside it (DIR/verify.aside, removed
-    /// afterwards), so it needs as much free space as the data takes. Exit code 1 where something is
-    /// wrong.
+    /// For a data directory, it reads every record of the log and of the state, and compares checksums and the state's digest.
+    /// It leaves the data unchanged and works on a copy beside it (DIR/verify.aside, removed afterwards), so it needs as much
+    /// free space as the data takes. Exit code 1 if something is wrong.
     Verify(verify::VerifyArgs),
     /// Check the configuration without starting a node
     ///
@@ -176,9 +175,9 @@ enum Command {
     CheckConfig(check_config::CheckConfigArgs),
     /// Drive a running cluster with load and report latencies
     ///
-    /// Open loop by default: requests start on a schedule, whatever the answers do, and latency is
-    /// measured from the moment a request should have started. It makes a space and accounts of its
-    /// own, which stay, with their bookings, and are used again by the next run.
+    /// Open loop by default: requests start on a schedule, regardless of the responses, and latency is measured from the moment
+    /// a request should have started. It creates its own space and accounts. They are kept with their bookings, and the next
+    /// run reuses them.
     Load(Box<crate::cli::load::LoadArgs>),
     /// Print the completion script for a shell
     Completions(manual::CompletionsArgs),
@@ -198,7 +197,7 @@ struct DemoArgs {
     cluster: ClusterArgs,
 }
 
-/// Parses the arguments of the process, does what they say, and answers the exit code.
+/// Parses the process's arguments, runs the command and returns the exit code.
 pub fn run() -> ExitCode {
     silence_caught_panics();
     let line = CommandLine::parse();
@@ -273,7 +272,7 @@ async fn demo(args: &DemoArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// One thread is enough for a command that waits for a few answers.
+/// One thread is enough for a command that waits for a few responses.
 fn client_runtime() -> anyhow::Result<tokio::runtime::Runtime> {
     tokio::runtime::Builder::new_current_thread()
         .enable_all()

@@ -15,8 +15,8 @@ pub(crate) fn print_error(line: &str) {
     drop(writeln!(io::stderr().lock(), "{line}"));
 }
 
-/// An error with its causes, one after the other. A message that says its cause itself, as those of
-/// the store and the configuration do, is not followed by it once more.
+/// Formats an error with its chain of causes. A cause is not repeated if the message already includes it, as store and
+/// configuration errors do.
 pub(crate) fn chain(error: &anyhow::Error) -> String {
     let mut text = error.to_string();
     for cause in error.chain().skip(1).map(ToString::to_string) {
@@ -55,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cause_is_said_once() {
+    fn error_cause_is_printed_once() {
         use anyhow::Context as _;
         let missing = |path: &str| crate::config::Config::load(std::path::Path::new(path));
         let read: anyhow::Result<_> = missing("does-not-exist.toml").map_err(Into::into);

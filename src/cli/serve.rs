@@ -26,7 +26,7 @@ use crate::node::{RELOAD_LOG_TARGET, Reloader, SetLogLevel};
 
 /// The exit code of a command line that lacks something.
 const WRONG_USAGE: u8 = 2;
-/// How long what blocks may take to end when the process stops.
+/// How long blocking work may take to finish when the process stops.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Args)]
@@ -39,7 +39,7 @@ pub(super) struct ServeArgs {
         default_value = "cluster.toml"
     )]
     pub(super) config: PathBuf,
-    /// Which of its nodes this is; needed only if it names several
+    /// The id of this node in the configuration; needed only if it names several
     #[arg(long, value_name = "N", env = "MESTO_NODE")]
     pub(super) node: Option<u64>,
     /// For `mesto dev`: the parent process, with which this node must end
@@ -83,7 +83,7 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     let consensus = ConsensusThread::start()?;
     let serving = crate::node::serve(config, id, &consensus.handle, reloader);
     let ended = clients.block_on(Box::pin(serving));
-    // What still blocks then, a snapshot that is being built for instance, is given up.
+    // Work that still blocks after the timeout, such as building a snapshot, is abandoned.
     clients.shutdown_timeout(SHUTDOWN_TIMEOUT);
     consensus.stop();
     match ended {
@@ -160,7 +160,7 @@ fn budget_open_files(config: &mut Config) {
     }
 }
 
-/// How many connections of clients there may be at one time where so many files may be open.
+/// Returns the maximum number of client connections under a limit of `files` open files.
 fn connections_within(files: u64, wanted: usize) -> usize {
     let left = files.saturating_sub(RESERVED_FILES).max(files / 2);
     usize::try_from(left).unwrap_or(usize::MAX).min(wanted)
@@ -178,9 +178,8 @@ fn client_runtime() -> anyhow::Result<Runtime> {
 
 /// The one thread that consensus and the peers' server run on.
 ///
-/// Consensus is one sequence of small steps, each of which wakes the next: on one thread that is a push to a queue, on
-/// several it is a sleeping thread to wake, some tens of microseconds each. What blocks on the disk has threads of its
-/// own.
+/// Consensus is a sequence of small steps, each of which wakes the next. On one thread a wake-up is a push to a queue; across
+/// threads it costs tens of microseconds. Blocking disk work has its own threads.
 struct ConsensusThread {
     handle: Handle,
     stop: Option<oneshot::Sender<()>>,
@@ -304,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn clients_leave_a_node_its_files() {
+    fn client_connections_leave_file_descriptors_for_the_node() {
         for (files, wanted, possible) in [
             (u64::MAX, 4_096, 4_096),
             (20_000, 4_096, 4_096),

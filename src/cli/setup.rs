@@ -36,16 +36,16 @@ pub(super) struct MachineArgs {
     /// The directory for this node's configuration, secrets and data
     #[arg(long, value_name = "DIR", value_parser = PathBufValueParser::new().map(expand_home))]
     dir: PathBuf,
-    /// Where clients reach this node
+    /// This node's address for clients
     #[arg(long, value_name = "HOST:PORT")]
     http: Address,
-    /// Where the other nodes reach this node
+    /// This node's address for the other nodes
     #[arg(long, value_name = "HOST:PORT")]
     peer: Address,
-    /// Where it listens for clients, if not at --http (in a container, behind a translated address)
+    /// The address to listen on for clients, if not --http (in a container, behind a translated address)
     #[arg(long, value_name = "HOST:PORT")]
     http_listen: Option<Address>,
-    /// Where it listens for the other nodes, if not at --peer
+    /// The address to listen on for the other nodes, if not --peer
     #[arg(long, value_name = "HOST:PORT")]
     peer_listen: Option<Address>,
 }
@@ -60,7 +60,7 @@ pub(super) struct InitArgs {
 
 #[derive(Debug, Args)]
 pub(super) struct JoinArgs {
-    /// What `mesto cluster token` printed
+    /// The token that `mesto cluster token` printed
     #[arg(value_name = "TOKEN")]
     token: String,
     #[command(flatten)]
@@ -75,7 +75,7 @@ impl MachineArgs {
         self.dir.join("cluster.toml")
     }
 
-    /// The text of this machine's configuration, and what it means.
+    /// Returns this machine's configuration, as text and parsed.
     fn config(
         &self,
         id: u64,
@@ -114,7 +114,7 @@ impl MachineArgs {
         ExitCode::SUCCESS
     }
 
-    /// Checks what can be checked before anything is written, and gives the configuration of a first node.
+    /// Runs the checks that are possible before anything is written, and returns the configuration of a first node.
     fn check(&self) -> anyhow::Result<(String, Config)> {
         ensure!(
             !self.config_path().exists(),
@@ -218,7 +218,7 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
         draft.nodes[0].join_marker(),
     );
     let is_repeat = marker.exists();
-    // What a refused join removes again, if it is empty.
+    // A refused join removes these directories again if they are empty.
     let new_dirs = [&data, &machine.dir].map(|dir| (!dir.exists()).then_some(dir));
     if !is_repeat {
         DataDir::check_empty(&data).context("a node joins with an empty data directory")?;

@@ -73,7 +73,7 @@ fn every_documented_command_is_understood() {
 }
 
 #[test]
-fn what_makes_no_sense_is_refused() {
+fn invalid_arguments_are_refused() {
     for line in [
         "mesto",
         "mesto join --dir node --http 127.0.0.1:1 --peer 127.0.0.1:2",
@@ -100,7 +100,7 @@ fn what_makes_no_sense_is_refused() {
 }
 
 #[test]
-fn every_command_and_option_explains_itself() {
+fn every_command_and_option_has_help() {
     fn walk(command: &clap::Command, path: &str) {
         assert!(command.get_about().is_some(), "{path} has no help");
         for argument in command.get_arguments() {
@@ -183,7 +183,7 @@ fn a_cluster_is_initialized_once_and_on_one_node() {
 }
 
 #[test]
-fn no_cluster_is_made_beside_one_that_any_node_remembers() {
+fn init_is_refused_if_any_node_has_a_cluster() {
     let cluster = fake::FakeCluster::start(3);
     cluster.memory(2).cluster = Some("older".to_owned());
     assert!(fails(&cluster, "mesto cluster init").contains("belongs to the cluster older"));
@@ -191,7 +191,7 @@ fn no_cluster_is_made_beside_one_that_any_node_remembers() {
 }
 
 #[test]
-fn a_node_that_cannot_be_asked_might_remember_so_nothing_is_made() {
+fn init_is_refused_if_a_node_is_unreachable() {
     let mut cluster = fake::FakeCluster::start(2);
     drop(cluster.nodes.pop());
     let error = fails(&cluster, "mesto cluster init --timeout-s 1");
@@ -200,7 +200,7 @@ fn a_node_that_cannot_be_asked_might_remember_so_nothing_is_made() {
 }
 
 #[test]
-fn the_status_is_asked_of_every_node() {
+fn status_queries_every_node() {
     let mut cluster = fake::FakeCluster::start(3);
     succeeds(&cluster, "mesto cluster status");
     fails(&cluster, "mesto cluster status --check");
@@ -224,7 +224,7 @@ fn the_status_is_asked_of_every_node() {
 
 /// Nodes know of the new leader only when it is elected, and that is when they are ready.
 #[test]
-fn the_status_names_the_leader_that_there_is_once_nodes_are_ready() {
+fn status_names_the_leader_after_nodes_are_ready() {
     let mut cluster = fake::FakeCluster::start(3);
     let dead = cluster.nodes.pop().expect("there are three").address;
     let mut asked = vec![(Some(3), dead.to_string())];
@@ -326,13 +326,13 @@ fn the_example_is_refused_in_a_cluster_in_use() {
 }
 
 #[test]
-fn a_node_that_takes_long_to_get_the_state_is_waited_for() {
+fn adding_a_node_waits_for_a_slow_state_transfer() {
     let cluster = fake::FakeCluster::start(1);
     let add = "mesto cluster add-node --id 4 --http 127.0.0.1:4 --peer 127.0.0.1:5 --timeout-s 1";
     cluster.memory(0).catching_up = 20;
     succeeds(&cluster, add);
     assert!(cluster.memory(0).members.contains(&4));
-    // Where it is not even a learner, nothing is under way that could be waited for.
+    // If the node is not even a learner, there is no operation to wait for.
     cluster.memory(0).unavailable = 200;
     assert!(fails(&cluster, add).contains("no node answered"));
 }
@@ -368,7 +368,7 @@ fn a_retry_carries_the_same_key_to_the_next_node() {
 }
 
 #[test]
-fn a_dead_node_is_passed_over_and_dead_nodes_are_given_up() {
+fn dead_node_is_skipped_and_all_dead_nodes_fail_the_request() {
     let mut cluster = fake::FakeCluster::start(2);
     drop(cluster.nodes.remove(0));
     succeeds(&cluster, "mesto cluster transfer-leader");
@@ -422,7 +422,7 @@ fn the_operator_token_is_presented_and_never_shown() {
 }
 
 #[test]
-fn load_of_a_cluster_that_holds_is_good() {
+fn load_passes_on_a_correct_cluster() {
     let cluster = fake::FakeCluster::start(1);
     let common = "--users 6 --desks 24 --seconds 1 --warmup-s 0 --quiet";
     succeeds(&cluster, &format!("mesto load {common} --rate 200"));
@@ -478,7 +478,7 @@ fn load_notices_a_desk_that_was_given_twice() {
 }
 
 #[test]
-fn load_notices_answers_that_no_correct_cluster_gives() {
+fn load_detects_impossible_responses() {
     let cluster = fake::FakeCluster::start(1);
     let line =
         "mesto load --users 2 --desks 4 --seconds 1 --warmup-s 0 --quiet --rate 50 --mix book=1";
@@ -497,7 +497,7 @@ fn load_stays_on_this_machine_unless_told_otherwise() {
 }
 
 #[test]
-fn where_a_backup_cannot_be_put_no_node_is_asked_for_one() {
+fn unwritable_backup_destination_fails_before_any_request() {
     let cluster = fake::FakeCluster::start(1);
     let error = fails(&cluster, "mesto backup /nonexistent/cluster.backup");
     assert!(error.contains("no directory /nonexistent"), "{error}");
@@ -556,7 +556,7 @@ fn an_incomplete_backup_stream_fails_and_gets_no_second_copy() {
 }
 
 #[test]
-fn a_backup_file_that_breaks_off_is_asked_of_the_next_node() {
+fn interrupted_backup_file_is_fetched_from_the_next_node() {
     let cluster = fake::FakeCluster::start(2);
     cluster.memory(0).cuts_backups = true;
     let file = cluster.directory().join("backup");

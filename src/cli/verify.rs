@@ -20,7 +20,7 @@ pub(super) struct VerifyArgs {
     /// The file with the secret age key of an encrypted backup
     #[arg(long, value_name = "FILE")]
     identity: Option<PathBuf>,
-    /// Of an archive, check only the newest base and the log after it
+    /// For an archive, check only the newest base and the log after it
     #[arg(long)]
     latest: bool,
 }
@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn soundness_and_damage_differ_by_the_exit_code() {
+    fn exit_code_distinguishes_sound_from_damaged_data() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let data = directory.path().join("node-1");
         assert!(verify(&data).is_err(), "there is nothing to check");
@@ -106,7 +106,7 @@ mod tests {
         assert_ne!(verdict, Ok(format!("{:?}", ExitCode::SUCCESS)));
     }
 
-    /// Takes away what the database wrote, and leaves everything else.
+    /// Removes the database's files and leaves everything else.
     fn damage(data: &Path) {
         for entry in std::fs::read_dir(data).expect("it is readable").flatten() {
             if entry.path().is_dir() {
@@ -118,8 +118,7 @@ mod tests {
     /// The kind of the ledger's keys.
     const LEDGER: u8 = 0x30;
 
-    /// A store in which three spaces were made, and then something was changed by somebody who can write a store with its
-    /// digests, as a node does.
+    /// Builds a store with three spaces, then tampers with it through a transaction that updates the digests, as a node does.
     fn store(directory: &Path, tamper: impl FnOnce(&mut Transaction)) {
         let data = DataDir::open(directory, &DataDirOptions::default()).expect("a new store");
         let (log, log_writer) = Log::open(data.engine(), LogOptions::default()).expect("a log");

@@ -11,7 +11,7 @@ use mesto_raft::BackupInfo;
 use mesto_storage::snapshot::StreamCheck;
 
 pub(super) struct Destination {
-    /// What messages call it.
+    /// The destination's name in messages.
     pub(super) name: String,
     /// How many bytes were written.
     pub(super) bytes: u64,
@@ -85,7 +85,7 @@ impl Destination {
         Ok(())
     }
 
-    /// Discards what was written, so that another node's backup can take its place. A stream cannot take anything back.
+    /// Discards the written data, so that another node's backup can take its place. This is impossible for a stream.
     pub(super) fn restart(&mut self) -> anyhow::Result<()> {
         match &self.kind {
             Kind::File(partial) => self.file = partial.create()?,

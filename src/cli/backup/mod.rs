@@ -27,7 +27,7 @@ use crate::config::{Address, Config};
 const PATH: &str = "/api/v1/cluster/backup";
 /// How long a whole backup may take to be fetched.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(6 * 3_600);
-/// How long a node may take to begin its answer, which it does before it builds anything.
+/// How long a node may take to start its response, which it does before it builds anything.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
 /// How long the node may be silent: before the first piece it builds a snapshot.
 const SILENCE_TIMEOUT: Duration = LONG_TRY_TIMEOUT;

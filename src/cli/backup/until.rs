@@ -70,8 +70,9 @@ impl History {
         Ok(found)
     }
 
-    /// The history that has the moment. Of several clusters, that is the last one to begin before it, if it was restored after the
-    /// others had ended. Where that is not so, as with a test copy beside a live cluster, the operator must choose.
+    /// Chooses the history that contains the requested time. With several clusters, that is the last one to begin before that
+    /// time, provided that it was restored after the others had ended. Otherwise, as with a test copy beside a live cluster,
+    /// the operator must choose.
     pub(super) fn choose(location: &Location, until: Option<Until>) -> anyhow::Result<Self> {
         let mut found = Self::find(location)?;
         if found.len() == 1 {
@@ -130,7 +131,7 @@ impl History {
     }
 }
 
-/// Where a history begins and ends.
+/// The start and end of a history.
 struct Span {
     indexes: (u64, u64),
     times_ms: (u64, u64),
@@ -168,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cluster_is_chosen_only_if_it_took_the_place_of_the_others() {
+    fn cluster_is_chosen_only_if_it_replaced_the_others() {
         let span = |first, times_ms| Span {
             indexes: (first, first + 50),
             times_ms,

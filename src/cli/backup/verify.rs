@@ -49,7 +49,7 @@ pub(in crate::cli) fn is_archive(directory: &Path) -> bool {
     !DataDir::exists(directory) && found.is_ok_and(|found| !found.is_empty())
 }
 
-/// Restores every chain at `location`, or each cluster's latest, and goes on after a failure.
+/// Restores every chain at `location`, or each cluster's latest, and continues after a failure.
 pub(in crate::cli) async fn archive(
     location: &Location,
     identity: Option<&Path>,

@@ -40,7 +40,7 @@ impl ClusterArgs {
         Ok(Config::load(&self.config)?)
     }
 
-    /// Where the nodes are: those given by hand, or else those of the configuration.
+    /// Returns the nodes' addresses: those from the command line, or else those from the configuration.
     pub fn addresses(&self) -> anyhow::Result<Vec<Address>> {
         if self.server.is_empty() {
             let known = self.load_config()?.known_nodes();

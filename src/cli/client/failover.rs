@@ -1,6 +1,6 @@
 //! Failover for one request: which node to try next, when to leave a hung node, and what to report when none serves.
 //!
-//! A slow node and a hung node both give no answer for a while. `/livez` tells them apart, because a node answers it however
+//! A slow node and a hung node both stay silent for a while. `/livez` tells them apart, because a node responds to it however
 //! busy it is. The client waits for a slow node, and leaves a hung one if another node is alive.
 
 use std::collections::BTreeMap;
@@ -16,20 +16,20 @@ use crate::cli::output::print_error;
 use crate::cli::status::VIEW_PATH;
 use crate::config::Address;
 
-/// The pause after every node was tried in vain.
+/// The pause after all nodes have failed.
 const PAUSE: Duration = Duration::from_millis(150);
 /// How long a node may be silent before it is probed.
 const PROBE_INTERVAL: Duration = Duration::from_millis(500);
-/// How long a node may take to answer a probe.
+/// How long a node may take to respond to a probe.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Why one node did not serve a request.
 #[derive(Debug, Error)]
 pub(crate) enum NodeFailure {
-    /// It answered with a problem that may be retried.
+    /// The node returned a retryable problem.
     #[error("{}", .0.problem())]
     Unavailable(Answer),
-    /// It gave no answer, or only a part of one.
+    /// The node sent no response, or an incomplete one.
     #[error("{0}")]
     NoAnswer(String),
 }
@@ -105,7 +105,8 @@ impl<'a> Failover<'a> {
         Ok(())
     }
 
-    /// Lists the nodes that answered first: they know more about the cause than a refused connection does.
+    /// Builds the error. Nodes that responded are listed first, because they say more about the cause than a refused connection
+    /// does.
     fn error(&self, no_majority: Option<String>) -> ClientError {
         let mut failures: Vec<_> = self.failures.iter().collect();
         failures.sort_by_key(|(_, failure)| matches!(failure, NodeFailure::NoAnswer(_)));

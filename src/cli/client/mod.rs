@@ -1,10 +1,9 @@
 //! A client of the HTTP API, for commands.
 //!
-//! It knows several nodes and needs one of them. A request goes to each in turn until one answers; an
-//! answer that says it may be retried, and a connection that broke, are tried again elsewhere after
-//! a pause, until the time is up. That is safe for writes because each carries an idempotency key:
-//! the second try of a write that had taken effect gets the answer of the first.
-//! `client/failover.rs` decides when to go on to the next node.
+//! The client knows several nodes and needs one of them. A request goes to each in turn until one responds. After a retryable
+//! response or a broken connection, the client pauses and tries another node, until the timeout. Retrying writes is safe
+//! because each carries an idempotency key: a retry of a write that took effect gets the first response. `client/failover.rs`
+//! decides when to move to the next node.
 //!
 //! It never follows redirections and uses no proxy: the operator token goes to the nodes that were
 //! named, and nowhere else.
@@ -35,14 +34,14 @@ use crate::config::Address;
 
 /// How long one try may take.
 const TRY_TIMEOUT: Duration = Duration::from_secs(10);
-/// The same for what has a node build a snapshot.
+/// The timeout of one attempt for a request that makes a node build a snapshot.
 pub(super) const LONG_TRY_TIMEOUT: Duration =
     Duration::from_secs(mesto_service::limits::SNAPSHOT_S + 30);
-/// The same for an upload.
+/// The timeout of one attempt for an upload.
 const UPLOAD_TIMEOUT: Duration = Duration::from_secs(mesto_service::limits::UPLOAD_S + 60);
 /// How long a connection may take to open.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
-/// The longest answer that is read.
+/// The maximum size of a response.
 const MAX_ANSWER_BYTES: usize = 16 * 1024 * 1024;
 
 #[derive(Clone)]
@@ -60,7 +59,7 @@ pub struct Client {
     warnings: Arc<Mutex<BTreeSet<String>>>,
 }
 
-/// What a node answered.
+/// A node's response.
 #[derive(Clone, Debug)]
 pub struct Answer {
     pub status: u16,
@@ -68,7 +67,7 @@ pub struct Answer {
     pub body: Value,
 }
 
-/// Why there is no answer, or not the wanted one.
+/// The reason why a request got no response, or an unwanted one.
 #[derive(Debug, Error)]
 pub enum ClientError {
     #[error("cannot set up the HTTP client: {0}")]
@@ -83,12 +82,12 @@ pub enum ClientError {
         /// How long it was tried.
         timeout: Duration,
     },
-    /// The request failed, and the nodes that answer reach too few voters.
+    /// The request failed, and the nodes that respond reach too few voters.
     #[error("the cluster has no majority ({cause}), so {request} got no result:{nodes}")]
     NoMajority {
         /// Method and path.
         request: String,
-        /// Which voters are missing.
+        /// A description of the missing voters.
         cause: String,
         /// The latest failure of each node, one a line.
         nodes: String,
@@ -134,7 +133,7 @@ impl Answer {
         detail
     }
 
-    /// The error for an answer that is not what was wanted of this request.
+    /// Returns the error for an unwanted response to this request.
     pub fn refused(&self, method: &Method, path: &str) -> ClientError {
         ClientError::Refused {
             request: format!("{method} {path}"),
@@ -156,7 +155,7 @@ impl Answer {
 }
 
 impl Client {
-    /// A client of these nodes over plain HTTP, which tries for `timeout`.
+    /// Creates a plain HTTP client for these nodes, which retries for up to `timeout`.
     pub fn new(nodes: Vec<Address>, timeout: Duration) -> Result<Self, ClientError> {
         Self::over(Transport::default(), nodes, timeout)
     }
@@ -205,7 +204,7 @@ impl Client {
         self
     }
 
-    /// The same client for what takes a node long: it waits as long as nodes take for any answer.
+    /// Returns the client with a timeout for slow operations, as long as a node's longest.
     #[must_use]
     pub fn patient(mut self) -> Self {
         self.try_timeout = LONG_TRY_TIMEOUT;
@@ -220,8 +219,8 @@ impl Client {
         &self.nodes
     }
 
-    /// Sends a request to whichever node answers, and gives the answer, whatever its status.
-    /// `path` begins with a slash and may hold a query.
+    /// Sends a request to the first node that responds, and returns the response regardless of its status. `path` begins with a
+    /// slash and may hold a query.
     pub async fn send(
         &self,
         method: Method,
@@ -245,7 +244,7 @@ impl Client {
         }
     }
 
-    /// Sends a request, and takes only success for an answer.
+    /// Sends a request, and treats any unsuccessful response as an error.
     pub async fn expect(
         &self,
         method: Method,
@@ -320,7 +319,7 @@ impl Client {
 }
 
 impl Client {
-    /// Asks one node for something large, whose body is then read piece by piece. Whatever is not a success is an answer.
+    /// Requests a large body from one node, to be read as a stream. An unsuccessful response is returned as an `Answer`.
     pub(crate) async fn open(
         &self,
         node: &Address,

@@ -9,9 +9,9 @@ use anyhow::anyhow;
 use super::{Answer, Client, Method, Transport, root_cause, transport::trust_of};
 use crate::config::{Address, Config};
 
-/// How long a node may take to answer.
+/// How long a node may take to respond.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(3);
-/// What an HTTPS port answers to plain HTTP.
+/// The status that an HTTPS port returns for a plain HTTP request.
 const NEEDS_HTTPS: u16 = 400;
 
 /// A client for `node` if it is ready. The client has the operator token, unless that would travel in the clear against `[tls]`.

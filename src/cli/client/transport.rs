@@ -12,7 +12,7 @@ use rustls::{CertificateError, ClientConfig};
 use crate::config::{Address, Config};
 use crate::tls::{Trust, read_chain};
 
-/// Why a node that answers plain HTTP cannot be reached over HTTPS.
+/// Why a node that serves plain HTTP cannot be reached over HTTPS.
 pub(crate) const NO_TLS: &str =
     "it does not speak HTTPS; use --server http://HOST:PORT, or restart it with [tls]";
 
@@ -54,7 +54,8 @@ impl FromStr for Server {
     }
 }
 
-/// What a command trusts over HTTPS, in addition to the system's authorities. Either flag implies HTTPS.
+/// The certificates and names that a command trusts over HTTPS, in addition to the system's authorities. Either flag implies
+/// HTTPS.
 #[derive(Clone, Debug, Default, Args)]
 pub struct TlsArgs {
     /// Trust the certificate authorities in this PEM file too
@@ -104,7 +105,8 @@ impl TlsArgs {
     }
 }
 
-/// What a configuration says about its nodes' certificate. A machine that is not a node may lack the files.
+/// Returns the trust settings that a configuration implies for its nodes' certificate. A machine that is not a node may lack
+/// the files.
 pub(super) fn trust_of(config: &Config) -> Trust {
     let mut trust = Trust {
         names: config.tls.names(),

@@ -13,7 +13,7 @@ use crate::config::{Config, create_secret_file};
 /// How the configuration begins. Other directories are refused, because the example's passwords are public.
 const MARKER: &str = "# Written by `mesto dev`";
 
-/// How far above the clients' ports those of the peers begin, if they are free.
+/// The offset from the client ports to the peer ports, if those are free.
 const PEER_PORT_OFFSET: u16 = 100;
 
 /// A directory with a configuration and secrets, whose ports were free a moment ago.

@@ -11,7 +11,7 @@ use super::tally::Outcome;
 use crate::cli::{Method, Transport};
 use crate::config::Address;
 
-/// Longer than any answer may take; a request that hits it counts as failed.
+/// Longer than any response may take. A request that reaches this timeout counts as failed.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long to wait before the one retry after a 503, so that an election has a chance.
@@ -124,7 +124,7 @@ impl Nodes {
     }
 }
 
-/// What an answer means. Everything that no correct cluster says is *unexpected*.
+/// Classifies a response. Any response that a correct cluster never gives is *unexpected*.
 fn judge(kind: Kind, answer: Result<(u16, Bytes), String>, retried: bool) -> Reply {
     let (status, body) = match answer {
         Ok(answer) => answer,
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn nodes_that_are_down_are_passed_over() -> anyhow::Result<()> {
+    async fn dead_nodes_are_skipped() -> anyhow::Result<()> {
         // Bound, so that nobody else gets the port, but not listening.
         let socket = tokio::net::TcpSocket::new_v4()?;
         socket.bind(([127, 0, 0, 1], 0).into())?;
@@ -197,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn answers_are_judged_by_status_and_code() {
+    fn responses_are_classified_by_status_and_code() {
         assert_eq!(outcome(Kind::Availability, 200, ""), Outcome::Done);
         assert_eq!(outcome(Kind::Book, 201, ""), Outcome::Done);
         assert_eq!(outcome(Kind::Cancel, 200, ""), Outcome::Done);
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn what_no_correct_cluster_says_is_unexpected() {
+    fn impossible_response_is_unexpected() {
         for (kind, status, code) in [
             (Kind::Book, 500, "internal"),
             (Kind::Book, 409, "quota_exceeded"),
@@ -232,7 +232,7 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_that_is_no_problem_document_is_still_named() {
+    fn response_without_a_problem_document_is_still_named() {
         let judged = judge(Kind::Book, Ok((502, Bytes::from_static(b"<html>"))), true);
         assert_eq!(judged.outcome, Outcome::Unexpected("502 ".to_owned()));
         assert!(judged.retried);

@@ -14,14 +14,14 @@ const SYNCS: &str = "mesto_log_sync_duration_seconds_bucket{le=\"";
 /// Counters, summed over all nodes.
 #[derive(Debug, Default, PartialEq)]
 pub(super) struct Counters {
-    /// Of flushes, by name.
+    /// The flush counters, by name.
     flushes: BTreeMap<String, f64>,
-    /// How many syncs took no longer than so many seconds, by their bounds as the metrics write them.
+    /// The cumulative counts of syncs, keyed by their upper bound in seconds as the metrics write it.
     syncs: BTreeMap<String, f64>,
 }
 
 impl Counters {
-    /// Reads `/metrics` of every node; one that does not answer counts nothing.
+    /// Reads `/metrics` from every node. A node that does not respond contributes nothing.
     pub(super) async fn read(operator: &Client) -> Self {
         let mut sums = Self::default();
         for node in operator.nodes() {
@@ -32,7 +32,7 @@ impl Counters {
         sums
     }
 
-    /// Adds up what a text of the Prometheus exposition format says of flushes and syncs.
+    /// Adds the flush and sync counters from a text in the Prometheus exposition format.
     fn add(&mut self, text: &str) {
         for line in text.lines().filter(|line| !line.starts_with('#')) {
             let Some((series, Ok(value))) = line
@@ -51,8 +51,8 @@ impl Counters {
         }
     }
 
-    /// What was counted since an earlier reading. A node that restarted in between counts from 0
-    /// again, so that nothing sensible can be said; such counters are left out.
+    /// Returns the growth of each counter since an earlier reading. A node that restarted in between counts from 0 again, so
+    /// counters that decreased are omitted.
     pub(super) fn since(&self, before: &Self) -> Self {
         let grown = |now: &BTreeMap<String, f64>, before: &BTreeMap<String, f64>| {
             let grown = now.iter().filter_map(|(name, now)| {

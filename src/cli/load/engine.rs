@@ -17,7 +17,7 @@ use super::{
 };
 use crate::cli::Client;
 
-/// How long the last requests may take to be answered: a time-out, a pause, and a time-out again.
+/// How long the last requests may take to finish: a timeout, a pause and another timeout.
 const DRAIN: Duration = Duration::from_secs(65);
 /// How often tokens are looked at.
 const REFRESH_EVERY: Duration = Duration::from_secs(20);
@@ -73,7 +73,7 @@ fn read_counters_when_warm(args: &LoadArgs, work: &Work, operator: Client) -> Jo
     })
 }
 
-/// Answers how many requests were due after the warm-up.
+/// Runs the open loop, and returns the number of requests that were due after the warm-up.
 async fn open_loop(
     args: &LoadArgs,
     work: &Arc<Work>,
@@ -156,7 +156,7 @@ async fn closed_loop(
                 if now >= until {
                     break;
                 }
-                // Each client is a user of its own; the number tells apart what all of them send.
+                // Each client is a separate user, and the number makes every request unique.
                 let plan = work.plan(
                     &mut random,
                     client as usize,

@@ -1,9 +1,8 @@
 //! `mesto load --fill`: imports many bookings, page by page.
 //!
-//! The bookings of one slot are those of all users, each at another desk, and the desks move on
-//! from slot to slot, so that every desk gets its share and nobody is booked twice at a time. Pages
-//! that were imported before are refused row by row, so a second fill of the same cluster adds
-//! nothing, unless it goes on where the first stopped; say so rather than count it.
+//! Each slot has one booking for every user, each at a different desk. The desks rotate from slot to slot, so that every desk
+//! gets its share and no user is double-booked. Pages that were imported before are refused row by row, so a second fill of the
+//! same cluster adds nothing unless it resumes where the first stopped. Such rows are reported, not counted as added.
 
 use std::io::IsTerminal as _;
 use std::sync::Arc;
@@ -82,7 +81,7 @@ pub(super) async fn run(
     ))
 }
 
-/// Which user, desk and slot the booking with this number has.
+/// Returns the user, desk and slot of the booking with this number.
 fn place(number: u64, users: u64, desks: u64) -> (u64, u64, u64) {
     let (slot, user) = (number / users, number % users);
     (user, (user + slot * users) % desks, slot)
@@ -108,7 +107,7 @@ fn page(fixture: &Fixture, users: u64, numbers: std::ops::Range<u64>) -> Value {
     json!({ "space": fixture.slug, "bookings": rows })
 }
 
-/// Sends a page; answers how many of its bookings were taken, and how many were not.
+/// Sends a page, and returns the numbers of accepted and refused bookings.
 async fn import(operator: &Client, page: Value, tally: &Tally) -> anyhow::Result<(u64, u64)> {
     let rows = page["bookings"].as_array().map_or(0, Vec::len) as u64;
     let began = Instant::now();

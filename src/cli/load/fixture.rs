@@ -33,7 +33,7 @@ const DESKS_PER_HALL: u64 = 50;
 /// Passwords are hashed on the nodes' cores; more at a time would only queue there.
 const REGISTER_AT_ONCE: usize = 8;
 
-/// What a run works with.
+/// The space, users and nodes that a run uses.
 #[derive(Debug)]
 pub(super) struct Fixture {
     pub(super) slug: String,
@@ -265,7 +265,7 @@ async fn users(args: &LoadArgs, operator: &Client, first_slot: i64) -> anyhow::R
         async move {
             let start = i64::try_from(number)? * spread;
             let prepared = async {
-                // Users of an earlier run are not registered again: refusals count as failed tries of this address.
+                // Users of an earlier run are not registered again: refusals count as failed attempts from this address.
                 if !demo::exists(operator, &email).await? {
                     register(&client, &email, &password).await?;
                 }
@@ -294,7 +294,7 @@ async fn users(args: &LoadArgs, operator: &Client, first_slot: i64) -> anyhow::R
         .await
 }
 
-/// The password of a user under load; nobody without the operator token can tell it.
+/// Derives the password of a load test user. It cannot be computed without the operator token.
 fn password_of(operator_token: &str, email: &str) -> String {
     let key = blake3::derive_key(
         "mesto 2026 password of a user under load",
@@ -358,7 +358,7 @@ async fn sign_in(
     })
 }
 
-/// Where the last run stopped: the slot after the newest booking, if that still lies ahead.
+/// Returns where the last run stopped: the slot after the newest booking, if that still lies ahead.
 fn slot_after(booking: &Value, first_slot: i64) -> Option<i64> {
     let starts_at: jiff::Timestamp = booking["starts_at"].as_str()?.parse().ok()?;
     let slot = starts_at.as_second() / SLOT_S + 1 - first_slot;
@@ -413,7 +413,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_goes_on_where_the_last_one_stopped() {
+    fn run_resumes_where_the_last_one_stopped() {
         let first = 2_000_000;
         let booking = |slot: i64| json!({ "starts_at": rfc3339((first + slot) * SLOT_S) });
         assert_eq!(slot_after(&booking(10), first), Some(11));

@@ -7,7 +7,7 @@ use anyhow::{Context as _, bail, ensure};
 /// The kinds of request, in the order in which they are reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
-    /// Which desks are free on a day?
+    /// A query for the free desks on a day.
     Availability,
     /// Book a desk.
     Book,
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn nonsense_is_refused() {
+    fn invalid_mix_is_refused() {
         for text in [
             "",
             "book",

@@ -9,11 +9,10 @@
 //! - **Closed loop** (`--clients`): so many clients, each sending its next request when the last was
 //!   answered. This finds the throughput; its latencies are those of a saturated system.
 //!
-//! It works in a space of its own, with users of its own, and makes only requests whose answers it
-//! can judge: an unexpected status, or one desk acknowledged to two users for one slot, ends the
-//! command with exit code 1. Every write carries an idempotency key, and is sent once more, with the
-//! same key to the next node, when a connection breaks or the cluster answers 503. Nodes that take no
-//! connection are passed over.
+//! The load generator uses its own space and users, and sends only requests whose responses it can check. An unexpected status,
+//! or one desk acknowledged to two users for one slot, ends the command with exit code 1. Every write carries an idempotency
+//! key, and is resent once with the same key to the next node if a connection breaks or the cluster returns 503. Nodes that
+//! refuse connections are skipped.
 //!
 //! Invariants: bounded in time (`--seconds`), in requests under way (`--max-inflight`), and to
 //! loopback addresses unless told otherwise.
@@ -59,27 +58,27 @@ pub(crate) struct LoadArgs {
     /// How long to send before anything is counted
     #[arg(long, value_name = "SECONDS", default_value_t = 2, value_parser = clap::value_parser!(u64).range(0..=600))]
     warmup_s: u64,
-    /// Open loop: so many requests start each second, whatever the answers do
+    /// Open loop: the number of requests that start each second, regardless of the responses
     #[arg(long, value_name = "PER_SECOND", default_value_t = 100, conflicts_with = "clients", value_parser = clap::value_parser!(u32).range(1..=200_000))]
     rate: u32,
     /// When requests of the open loop start
     #[arg(long, value_enum, default_value_t = Arrivals::Poisson)]
     arrivals: Arrivals,
-    /// Closed loop: so many clients, each waiting for its answer before it sends again
+    /// Closed loop: the number of clients, each waiting for its response before it sends again
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=10_000))]
     clients: Option<u32>,
-    /// How long a client of the closed loop pauses between an answer and its next request, on
-    /// average; people read before they click
+    /// How long a client of the closed loop pauses between a response and its next request, on average; people read before they
+    /// click
     #[arg(long, value_name = "MILLISECONDS", default_value_t = 0, value_parser = clap::value_parser!(u32).range(0..=60_000))]
     think_ms: u32,
-    /// What is sent: weights of availability, book and cancel
+    /// The request mix: weights of availability, book and cancel
     #[arg(
         long,
         value_name = "MIX",
         default_value = "availability=80,book=15,cancel=5"
     )]
     mix: Mix,
-    /// Which desks are booked
+    /// The pattern of desks to book
     #[arg(long, value_enum, default_value_t = Pattern::Spread)]
     pattern: Pattern,
     /// How many users send; they are registered once and used again
@@ -88,10 +87,10 @@ pub(crate) struct LoadArgs {
     /// How many desks the space under load has
     #[arg(long, value_name = "N", default_value_t = 200, value_parser = clap::value_parser!(u64).range(1..=MAX_DESKS))]
     desks: u64,
-    /// Instead of sending a mix: import so many bookings, as fast as the cluster takes them
+    /// Instead of sending a mix: import this many bookings, as fast as the cluster takes them
     #[arg(long, value_name = "BOOKINGS", conflicts_with_all = ["rate", "clients"], value_parser = clap::value_parser!(u64).range(1..=20_000_000))]
     fill: Option<u64>,
-    /// How many an earlier fill has imported, with as many users and desks: go on after them
+    /// The number of bookings that an earlier fill imported, with as many users and desks: continue after them
     #[arg(long, value_name = "BOOKINGS", default_value_t = 0, requires = "fill", value_parser = clap::value_parser!(u64).range(0..=20_000_000))]
     fill_from: u64,
     /// The most requests under way; the open loop waits (and counts the wait) beyond it
@@ -111,7 +110,7 @@ pub(crate) struct LoadArgs {
     allow_remote: bool,
 }
 
-/// Which desks are booked.
+/// The pattern of desks to book.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Pattern {
     /// Any desk of the space; two users seldom want the same
@@ -122,7 +121,7 @@ pub(crate) enum Pattern {
     Hot,
 }
 
-/// Runs the load, prints the summary, and answers 1 where something was not as it must be.
+/// Runs the load and prints the summary. Returns exit code 1 if the cluster behaved incorrectly.
 pub(crate) fn run(args: &LoadArgs) -> anyhow::Result<ExitCode> {
     let nodes = args.cluster.addresses()?;
     ensure!(!nodes.is_empty(), "there is no node to send to");

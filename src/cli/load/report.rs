@@ -38,7 +38,7 @@ impl Summary {
         self.lines.clone()
     }
 
-    /// Whether every answer was one that a correct cluster gives.
+    /// Whether every response was one that a correct cluster gives.
     pub(super) fn is_good(&self) -> bool {
         self.is_good
     }
@@ -317,7 +317,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unexpected_answer_a_double_booking_or_silence_is_wrong() {
+    fn unexpected_response_double_booking_or_silence_fails_the_run() {
         assert!(!summary(&[Outcome::Unexpected("500 internal".to_owned())], &[]).is_good());
         assert!(!summary(&[Outcome::Done], &["desk 1 at 3600".to_owned()]).is_good());
         assert!(

@@ -14,7 +14,7 @@ use super::schedule::count;
 
 const HIGHEST_US: u64 = 120_000_000;
 const DIGITS: u8 = 3;
-/// The most kinds of error that are told apart.
+/// The maximum number of error kinds that are counted separately.
 const MAX_ERROR_KINDS: usize = 64;
 
 /// How a request ended.
@@ -26,7 +26,7 @@ pub(super) enum Outcome {
     Conflict,
     /// The cluster could not serve: overload, no leader, a broken connection. Named by its code.
     Failed(String),
-    /// An answer that no correct cluster gives. Named by status and code.
+    /// A response that a correct cluster never gives, named by status and code.
     Unexpected(String),
 }
 
@@ -59,7 +59,7 @@ pub(super) struct KindTally {
     pub(super) unexpected: BTreeMap<String, u64>,
 }
 
-/// What the live view shows of the last second.
+/// The statistics of the last second, for the live view.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct Recent {
     pub(super) answers: u64,
@@ -110,7 +110,7 @@ impl Tally {
         self.kinds[kind.position()].lock().clone()
     }
 
-    /// What happened since the last call.
+    /// Returns the statistics since the last call, and resets them.
     pub(super) fn take_recent(&self) -> Recent {
         let mut all = new_histogram();
         let mut failures_so_far = 0;
@@ -164,7 +164,7 @@ impl KindTally {
         }
     }
 
-    /// Every answer and every failure.
+    /// Returns the number of responses and failures.
     pub(super) fn total(&self) -> u64 {
         self.whole.len()
     }
@@ -205,7 +205,7 @@ mod tests {
     }
 
     #[test]
-    fn quantiles_are_those_of_the_samples() {
+    fn quantiles_match_the_samples() {
         let tally = Tally::new();
         for ms in 1..=1_000 {
             tally.record(sample(Kind::Book, ms, Outcome::Done));
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn one_desk_given_twice_is_noticed() {
+    fn double_booking_is_detected() {
         let tally = Tally::new();
         tally.acknowledge(7, 3_600);
         tally.acknowledge(7, 7_200);
@@ -249,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn the_warm_up_does_not_count_unless_it_is_wrong() {
+    fn warm_up_counts_only_incorrect_responses() {
         let tally = Tally::new();
         let warm = |outcome| Sample {
             warmup: true,
@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_second_is_taken_once() {
+    fn recent_statistics_reset_when_taken() {
         let tally = Tally::new();
         tally.record(sample(Kind::Availability, 4, Outcome::Done));
         tally.record(sample(

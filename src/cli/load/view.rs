@@ -21,7 +21,7 @@ pub(super) struct View {
 }
 
 impl View {
-    /// Starts to show what is counted, once a second.
+    /// Starts showing the counts once a second.
     pub(super) fn start(args: &LoadArgs, work: Arc<Work>, inflight: Arc<AtomicU64>) -> Self {
         let in_place = std::io::stderr().is_terminal();
         if args.quiet {
@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_says_it_all() {
+    fn summary_line_has_every_figure() {
         let recent = Recent {
             answers: 998,
             p50_ms: 1.5,

@@ -15,7 +15,7 @@ use crate::cli::Client;
 
 /// How many desks everyone wants in the hot pattern.
 const HOT_DESKS: usize = 20;
-/// The days ahead that people look at.
+/// The number of days ahead that availability queries cover.
 const AVAILABILITY_DAYS: i64 = 60;
 const DAY_S: i64 = 24 * 3_600;
 
@@ -36,7 +36,7 @@ pub(super) struct Work {
     warm_at: Instant,
 }
 
-/// What is to be done, chosen before it is due.
+/// A request, chosen before it is due.
 #[derive(Clone, Debug)]
 pub(super) struct Plan {
     kind: Kind,
@@ -151,7 +151,7 @@ impl Work {
                 Ok(booked) => {
                     self.tally
                         .acknowledge(*desk, self.fixture.starts_at_s(*slot));
-                    // Only what will be cancelled has to be remembered.
+                    // Bookings only need to be remembered if the mix cancels some.
                     if self.mix.has(Kind::Cancel) {
                         self.fixture.users[plan.user]
                             .held
@@ -200,7 +200,7 @@ impl Work {
         }
     }
 
-    /// Four hours of one hall on one day: what a floor plan asks for.
+    /// Returns the path that queries four hours of one hall on one day, as a floor plan does.
     fn availability_path(&self, hall: usize, day: i64, hour: u8) -> String {
         let date = rfc3339(self.fixture.starts_at_s(0) + day * DAY_S);
         format!(

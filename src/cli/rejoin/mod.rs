@@ -44,7 +44,7 @@ pub(super) struct RejoinArgs {
         default_value = "cluster.toml"
     )]
     config: PathBuf,
-    /// Which of its nodes this is; needed only if it names several
+    /// The id of this node in the configuration; needed only if it names several
     #[arg(long, value_name = "N", env = "MESTO_NODE")]
     node: Option<u64>,
     /// How long to try before giving up
@@ -64,7 +64,7 @@ struct Machine<'a> {
 struct Rejoined {
     node: u64,
     read_only: bool,
-    /// Where the old data is now, if there was any.
+    /// The new location of the old data, if there was any.
     old_data: Option<PathBuf>,
     /// Whether the configuration has the new id.
     is_configured: bool,
@@ -118,7 +118,7 @@ pub(super) async fn run(args: &RejoinArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Whether an attempt has failed for another cause than a cluster that did not answer.
+/// Whether an attempt failed for a reason other than an unresponsive cluster.
 fn is_final(error: &anyhow::Error) -> bool {
     error
         .downcast_ref::<JoinError>()

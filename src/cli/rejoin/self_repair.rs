@@ -1,7 +1,7 @@
 //! Self-repair: a node whose store is damaged rejoins its cluster by itself.
 //!
-//! The failed process first executes itself anew, under the same process id. So no thread of the failed node can write to the
-//! directory any more, and no supervisor is needed.
+//! The failed process first re-executes itself, under the same process id. So no thread of the failed node can still write to
+//! the directory, and no supervisor is needed.
 
 use std::os::unix::process::CommandExt as _;
 use std::path::Path;
@@ -29,7 +29,8 @@ const MAX_REFUSALS: u32 = 5;
 const PATIENCE: Duration = Duration::from_secs(15);
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
 
-/// Replaces this process by one that tries a repair, if `error` may come from a damaged store. Otherwise returns the error.
+/// Replaces this process with one that attempts a repair, if `error` may come from a damaged store. Otherwise returns the
+/// error.
 pub(in crate::cli) fn restart_after(error: anyhow::Error) -> anyhow::Error {
     if !(error.is::<StorageError>() || error.is::<StartError>() || error.is::<ConsensusFailed>()) {
         return error;

@@ -44,7 +44,7 @@ impl Restoring {
         Ok(())
     }
 
-    /// Which key is missing and what that costs; `None` if the restore lost nothing.
+    /// Describes the missing key and the data lost with it; `None` if the restore lost nothing.
     pub(super) fn loss(&self) -> Option<String> {
         let lost = self.lost.lock().clone()?;
         let place = if self.file.exists() {

@@ -63,7 +63,7 @@ pub(super) struct RecoverArgs {
     target: TargetArgs,
 }
 
-/// What the new cluster is like.
+/// The options that describe the new cluster.
 #[derive(Debug, Args)]
 struct TargetArgs {
     /// The configuration of the new cluster
@@ -76,11 +76,11 @@ struct TargetArgs {
     config: PathBuf,
     /// Set the new cluster's time back to this machine's clock, after a wrong clock has moved it into the future
     ///
-    /// Bookings that only the wrong time made past are active again. What timers did meanwhile is not undone:
+    /// Bookings that only the wrong time made past are active again. The effects of timers in the meantime are not undone:
     /// waitlist entries that ended, reminders that were due, desks that were released.
     #[arg(long)]
     reset_time: bool,
-    /// Go on although the data key is lost. No booking is lost; without this flag, the command lists what is
+    /// Continue although the data key is lost. No booking is lost; without this flag, the command lists what would be
     #[arg(long)]
     without_data_key: bool,
 }
@@ -330,7 +330,7 @@ async fn warn_of_serving_nodes(restored: &Restored) {
     }
 }
 
-/// Says whether the data is from the future, and what was done about it.
+/// Prints whether the data's time is in the future, and how that was handled.
 fn print_time(restored: &Restored, args: &TargetArgs, config: &Config) {
     let ahead_ms = restored.old_time_ms.saturating_sub(SystemClock.now_ms());
     let ahead = mesto_raft::describe_ms(ahead_ms);
@@ -406,8 +406,8 @@ async fn refuse_if_nodes_serve(config: &Config, ids: &[u64]) -> anyhow::Result<(
     Ok(())
 }
 
-/// A cluster that still has its majority must not get a twin. Where another cluster has taken over an address of the old one,
-/// that says nothing about the old one.
+/// Refuses to duplicate a cluster that still has its majority. Another cluster at one of the old cluster's addresses says
+/// nothing about the old cluster.
 async fn refuse_if_cluster_serves(config: &Config, info: &SurvivingDiskInfo) -> anyhow::Result<()> {
     for (id, address, _) in &info.members {
         let Ok(node) = address.http.parse::<crate::config::Address>() else {

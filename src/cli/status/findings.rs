@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::{NodeStatus, Status};
 
 impl Status {
-    /// `None` if nodes answer, but none with a diagnosis.
+    /// Returns `None` if nodes respond, but none has a diagnosis.
     pub(in crate::cli) fn diagnosis(&self) -> Option<Value> {
         let told = self.nodes.iter().filter(|node| !node.diagnosis.is_null());
         let best = told.max_by_key(|node| {
@@ -28,7 +28,7 @@ impl Status {
         for node in &self.nodes {
             let is_own = |it: &Value| it["node"] == node.id && it["kind"] != "member_down";
             if !node.diagnosis.is_null() {
-                // A node's own word is newer than what it last told the others.
+                // A node's own report is newer than the copy that the other nodes have.
                 findings.retain(|it| !is_own(it) || it["kind"] == "settings_differ");
                 let own = all_findings(&node.diagnosis);
                 let own = own.filter(|it| is_own(it) && it["kind"] != "settings_differ");

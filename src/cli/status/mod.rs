@@ -1,12 +1,10 @@
 //! `mesto cluster status`: combines the views of all nodes, and compares their digests.
 //!
-//! Every node is asked for itself, because only a node knows its own state; what a node says about
-//! the others is used for members that the configuration does not name. A node that merely answers
-//! may be out all the same, so each is also asked whether it can serve (`/readyz`), and what it says
-//! is held against the others: the cluster's id, its members, the greatest committed index. Two digests are compared
-//! only where they belong to the same applied index: nodes that are asked one after the other while
-//! bookings go on are at different indexes, and that is no disagreement. So they are asked several
-//! times, and every index at which two of them were met counts.
+//! Every node is queried directly, because only a node knows its own state. Its reports about other nodes are used for members
+//! that the configuration does not name. A node that responds may still be unable to serve, so each is also asked for
+//! `/readyz`, and its cluster id, members and highest committed index are compared with the others'. Two digests are compared
+//! only at the same applied index, because nodes that are queried in turn under load are at different indexes without
+//! disagreeing. So the nodes are queried several times, and every index that two of them reported is compared.
 
 mod findings;
 
@@ -26,33 +24,33 @@ use super::{
 };
 use crate::config::Address;
 
-/// What a node says about itself, without waiting for anyone else.
+/// The path of a node's own view, which it returns without waiting for other nodes.
 pub(super) const VIEW_PATH: &str = "/api/v1/cluster?consistency=local";
 const DOCTOR_PATH: &str = "/api/v1/cluster/doctor?consistency=local";
-/// Findings that leave a node healthy, so that a rolling restart can go on, or repair them.
+/// Findings that leave a node healthy, so that a rolling restart can continue, or repair them.
 const HARMLESS_KINDS: [&str; 2] = ["settings_differ", "mail_outage"];
 /// How often the nodes are asked until all were met at one index.
 const ROUNDS: usize = 6;
 /// The pause between two rounds.
 const ROUND_PAUSE: Duration = Duration::from_millis(60);
-/// What a node answers with success when a linearizable read goes through it now.
+/// The path that succeeds if a linearizable read through the node succeeds now.
 const READY_PATH: &str = "/readyz";
-/// A node that serves may be so many entries behind the greatest commit seen: nodes are asked one
-/// after the other while writes go on.
+/// A serving node may lag this many entries behind the highest commit seen, because nodes are queried in turn while writes
+/// continue.
 const MAX_LAG: u64 = 1_000;
-/// How long one node may take to answer.
+/// How long one node may take to respond.
 const ASK_TIMEOUT: Duration = Duration::from_secs(2);
 
 #[derive(Debug)]
 pub(super) struct Status {
-    /// What the configuration calls the cluster, if it was read.
+    /// The cluster's name from the configuration, if that was read.
     pub(super) name: Option<String>,
     cluster: Option<String>,
-    /// Who leads, as a node knows that can serve; so it has a quorum. Never a node that does not answer.
+    /// The leader according to a node that can serve, which implies a quorum. Never an unreachable node.
     leader: Option<u64>,
-    /// Who takes itself for the leader, or is taken for it, whether or not that is confirmed.
+    /// The node that claims or is reported to be the leader, confirmed or not.
     claimed: Option<u64>,
-    /// Unknown where no node told.
+    /// `None` if no node reported it.
     term: Option<u64>,
     nodes: Vec<NodeStatus>,
     digests: Agreement,
@@ -64,17 +62,17 @@ struct NodeStatus {
     http: String,
     state: String,
     up: bool,
-    /// Whether it can serve; unknown where it was not asked.
+    /// Whether the node can serve; `None` if it was not asked.
     ready: Option<bool>,
-    /// Whether the cluster counts it among its nodes; unknown where nobody told.
+    /// Whether the node is a member of the cluster; `None` if no node reported that.
     member: Option<bool>,
-    /// What was committed somewhere, and it has not applied.
+    /// The number of entries that are committed on some node but not applied on this one.
     lag: Option<u64>,
     /// Why it is not healthy, as text.
     troubles: Vec<String>,
     /// A remark that does not affect its health.
     note: Option<&'static str>,
-    /// What it runs, by its own word or another node's.
+    /// The node's build, as reported by itself or by another node.
     build: Option<Build>,
     /// Its entry in the membership of the node that knows best.
     entry: Value,
@@ -85,7 +83,7 @@ struct NodeStatus {
 /// Whether replicas are equal where they can be compared.
 #[derive(Debug, PartialEq, Eq)]
 enum Agreement {
-    /// So many nodes had the same digest at this index, and none differed anywhere.
+    /// This many nodes had the same digest at this index, and none differed anywhere.
     Equal { index: u64, nodes: usize },
     /// Two nodes had different digests at this index: the promise is broken.
     Differ { index: u64 },
@@ -158,8 +156,8 @@ pub(super) async fn of_cluster(args: &ClusterArgs) -> anyhow::Result<Status> {
 
 /// Asks each of these nodes, a few times. A node whose number is not known says it itself.
 ///
-/// First whether it can serve, which takes until a new leader is elected where there is none: what it then says of itself and
-/// the others is at least as new. Asked the other way round, it would name the leader that has just died.
+/// Asks for readiness first, which waits for an election if there is no leader, so that the view fetched afterwards is at least
+/// as new. In the opposite order, the view could name a leader that has just died.
 pub(super) async fn gather(client: &Client, asked: Vec<(Option<u64>, Address)>) -> Status {
     let readiness = asked.iter().map(|(_, address)| ask_ready(client, address));
     let readiness = futures_util::future::join_all(readiness).await;
@@ -247,8 +245,8 @@ async fn ask_repeatedly(
     (nodes, digests)
 }
 
-/// Whether a node can serve. The error says why it did not answer at all. No token is sent, because unlisted members are asked at
-/// addresses that the configuration does not name.
+/// Whether a node can serve. The error says why it did not respond at all. No token is sent, because unlisted members are asked
+/// at addresses that the configuration does not name.
 async fn ask_ready(client: &Client, address: &Address) -> Result<bool, String> {
     let client = client.clone().without_token();
     let call = client.try_once(address, Method::GET, READY_PATH, None, "");
@@ -391,7 +389,7 @@ impl Status {
         self.leader.is_some() && agrees && self.nodes.iter().all(NodeStatus::is_healthy)
     }
 
-    /// The active format, and how far an upgrade has come; unknown where no node told.
+    /// Returns the active format and the progress of any upgrade, or `None` if no node reported them.
     fn format(&self) -> Option<(u32, Option<Upgrade>)> {
         let ours = self
             .nodes
@@ -509,12 +507,12 @@ impl NodeStatus {
         self.up && self.ready == Some(true) && self.troubles.is_empty()
     }
 
-    /// No answer to that question says nothing of its own: the node is down, or not ready.
+    /// Records the readiness. A missing response is not a separate finding: the node is either down or not ready.
     fn note_readiness(&mut self, readiness: Result<bool, String>) {
         self.ready = Some(readiness.unwrap_or(false));
     }
 
-    /// Holds what it says against what the others know.
+    /// Compares the node's report with those of the other nodes.
     fn judge(
         &mut self,
         cluster: Option<&str>,
@@ -599,7 +597,7 @@ impl NodeStatus {
         object
     }
 
-    /// Why it is not healthy, and what else is to be said of it.
+    /// Returns the reasons why the node is unhealthy, and any other remarks.
     fn remarks(&self) -> String {
         let troubles = self.troubles.iter().map(String::as_str);
         let remarks: Vec<&str> = troubles.chain(self.note).collect();

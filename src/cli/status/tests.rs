@@ -52,7 +52,7 @@ fn status(nodes: Vec<NodeStatus>) -> Status {
 }
 
 #[test]
-fn a_whole_cluster_is_healthy_and_says_what_the_contract_says() {
+fn complete_cluster_is_healthy_and_has_the_documented_fields() {
     let status = status(vec![
         view(1, "follower", 5, Some(2), 812, "aa"),
         view(2, "leader", 5, Some(2), 812, "aa"),
@@ -76,7 +76,7 @@ fn a_whole_cluster_is_healthy_and_says_what_the_contract_says() {
 }
 
 #[test]
-fn different_digests_at_one_index_are_shouted_about() {
+fn different_digests_at_one_index_are_reported() {
     let status = status(vec![
         view(1, "follower", 5, Some(2), 812, "aa"),
         view(2, "leader", 5, Some(2), 812, "bb"),
@@ -113,12 +113,12 @@ fn a_deposed_leader_is_not_believed() {
     let json = status.to_json();
     assert_eq!(json["nodes"][2]["state"], "unreachable");
     assert_eq!(json["nodes"][2]["up"], false);
-    // What the contract names is there, also where it is not known.
+    // Documented fields are present even if their value is unknown.
     assert_eq!(json["nodes"][2].get("applied"), Some(&Value::Null));
 }
 
 #[test]
-fn a_leader_that_does_not_answer_is_not_named() {
+fn unreachable_leader_is_not_named() {
     let status = status(vec![
         view(1, "follower", 5, Some(2), 812, "aa"),
         node(2, Value::Null),
@@ -131,7 +131,7 @@ fn a_leader_that_does_not_answer_is_not_named() {
 }
 
 #[test]
-fn nobody_up_is_said_plainly() {
+fn cluster_with_no_node_up_is_reported() {
     let status = status(vec![node(1, Value::Null), node(2, Value::Null)]);
     assert!(!status.is_healthy());
     assert_eq!(status.to_json()["leader"], Value::Null);
@@ -176,12 +176,11 @@ fn third_is_out(change: impl FnOnce(&mut NodeStatus), reason: &str) {
 }
 
 #[test]
-fn a_node_that_answers_but_is_out_is_not_healthy() {
+fn responding_node_that_cannot_serve_is_unhealthy() {
     third_is_out(|node| node.ready = Some(false), "not ready");
     third_is_out(
         |node| {
-            // It knows of no later entries, so that its own commit tells nothing; and it has
-            // tried to be elected since, in vain.
+            // The node knows of no later entries, so its own commit index shows no lag. It has since failed to win an election.
             node.ready = Some(false);
             node.view["applied"] = json!(800);
             node.view["commit"] = json!(800);
@@ -205,7 +204,7 @@ fn a_node_that_answers_but_is_out_is_not_healthy() {
 }
 
 #[test]
-fn far_behind_is_not_healthy_and_a_little_behind_is() {
+fn large_lag_is_unhealthy_and_small_lag_is_healthy() {
     let with_lag = |lag: u64| {
         status(vec![
             view(1, "leader", 5, Some(1), 5_000, "aa"),
