@@ -10,8 +10,8 @@ use thiserror::Error;
 /// The longest host name that DNS allows.
 const MAX_HOST_CHARS: usize = 253;
 
-/// Where a server is reached: a host (a name, an IPv4 address, or an IPv6 address in brackets)
-/// and a port other than 0. Prints as it was written, which is also what a socket can be bound to.
+/// A server's address: a host (a name, an IPv4 address, or an IPv6 address in brackets) and a port other than 0. It prints as
+/// written, in a form that a socket can bind to.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Address {
     host: String,
@@ -46,8 +46,8 @@ impl Address {
                 .is_ok_and(|ip| ip.is_loopback())
     }
 
-    /// Whether the address means every interface of a machine; one can listen there, but nobody
-    /// can be told to connect to it.
+    /// Whether the address means every interface of a machine. A server can listen on such an address, but clients cannot
+    /// connect to it.
     pub fn is_unspecified(&self) -> bool {
         self.host()
             .parse::<IpAddr>()
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn anything_else_is_refused() {
+    fn malformed_address_is_refused() {
         for text in [
             "",
             "127.0.0.1",

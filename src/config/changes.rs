@@ -56,7 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_count_and_layout_does_not() {
+    fn changes_compare_values_and_ignore_formatting() {
         let before = "[[nodes]]\nid = 1\n[raft]\nheartbeat_ms = 50\n[log]\nlevel = 'info'\n";
         let same = "log.level = \"info\" # comment\nraft = { heartbeat_ms = 50 }\n[[nodes]]\nid = 1\n[http]\n";
         assert_eq!(changed_keys(before, same), [""; 0]);

@@ -11,7 +11,7 @@ use crate::archive::{Location, Recipient};
 /// A follower must miss this many heartbeats before it may stand for election; fewer, and one late
 /// packet deposes a healthy leader.
 const MIN_MISSED_HEARTBEATS: u64 = 3;
-/// Elections that start together fail together: the draw needs at least this much room.
+/// Elections that start together fail together, so the random timeout needs at least this range.
 const MIN_ELECTION_SPREAD_MS: u64 = 50;
 const MAX_NAME_CHARS: usize = 64;
 const DAY_MS: u64 = 24 * 3_600 * 1_000;
@@ -50,7 +50,7 @@ pub(super) fn shared_problems(config: &Config) -> Vec<Problem> {
     found.0
 }
 
-/// What is allowed but deserves to be said.
+/// Returns warnings about settings that are allowed but questionable.
 pub(super) fn warnings(config: &Config) -> Vec<String> {
     let mistake = |Problem { key, message }: &Problem| {
         format!("mistake in the configuration at `{key}`: {message}")
@@ -252,7 +252,7 @@ fn raft(config: &Config, found: &mut Found) {
         1,
         100_000,
     );
-    // Half of what a frame between nodes may have, since one entry more may go along.
+    // The maximum is half of the frame size between nodes, because one more entry may be included.
     found.range("raft.max_append_kb", raft.max_append_kb, 64, 4_096);
     found.range(
         "raft.snapshot_every_entries",

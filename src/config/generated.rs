@@ -7,12 +7,12 @@ use toml::Table;
 
 use super::NodeSettings;
 
-/// What a member gives to a node that joins.
+/// The setup data that a member gives to a joining node.
 #[derive(Serialize, Deserialize)]
 pub struct Setup {
     pub cluster_secret: String,
     pub operator_token: String,
-    /// What is valid besides, while a rotation is unfinished.
+    /// Additional secrets that are valid during an unfinished rotation.
     #[serde(default)]
     pub accepted_secrets: Vec<String>,
     #[serde(default)]
@@ -106,7 +106,7 @@ impl NodeSettings {
         self.data.with_added_extension("bootstrap")
     }
 
-    /// While this file exists, the data directory is that of an unfinished `mesto join`.
+    /// While this file exists, the data directory belongs to an unfinished `mesto join`.
     pub fn join_marker(&self) -> PathBuf {
         self.data.with_added_extension("joining")
     }

@@ -35,7 +35,7 @@ pub struct MailSettings {
     /// The most booking emails that are sent in a second.
     #[serde(alias = "max_letters_per_second")]
     pub max_emails_per_second: u32,
-    /// How long a problem must last before the administrators are told; 0 for never.
+    /// How long a problem must last before the administrators are alerted; 0 for never.
     pub alert_after_s: u64,
 }
 

@@ -17,7 +17,7 @@ use super::{Address, Config, NodeSettings, write_private_file};
 const FILE: &str = "members.json";
 const LIST_FILE: &str = "cluster.members";
 const REPLACEMENT_FILE: &str = "replacement.json";
-/// While this file exists, a data directory is that of a rejoin, and no node has started on it.
+/// While this file exists, a data directory belongs to a rejoin, and no node has started on it.
 pub const UNUSED_STORE_FILE: &str = "mesto.unused";
 
 /// The id that a rejoin has given a node. It is kept in the data directory, because the configuration may be read-only, or shared with

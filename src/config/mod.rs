@@ -1,8 +1,8 @@
 //! The configuration: strict parsing of `cluster.toml`.
 //!
-//! A file either names only its own node, as `mesto init` and `mesto join` write it, or describes the whole
-//! cluster, and a node is told its number (`mesto serve --node N`). Everything but the list of nodes has a default,
-//! and every key is explained by a comment in the `cluster.toml` at the root of the repository.
+//! A file either names only its own node, as `mesto init` and `mesto join` write it, or describes the whole cluster, and a node
+//! is given its number (`mesto serve --node N`). Everything but the list of nodes has a default, and every key is explained by
+//! a comment in the `cluster.toml` at the root of the repository.
 //!
 //! Invariants:
 //! - An unknown key, a wrong type or an unsound value is refused before anything starts, with the
@@ -147,27 +147,27 @@ pub struct ClusterSettings {
 pub struct NodeSettings {
     /// The number of the node, from 1; never reused for another machine.
     pub id: u64,
-    /// Where clients reach the node.
+    /// The node's address for clients.
     pub http: Address,
-    /// Where the other nodes reach the node.
+    /// The node's address for the other nodes.
     pub peer: Address,
-    /// Where the node keeps its data; a directory of its own.
+    /// The node's data directory, which it must not share.
     pub data: PathBuf,
-    /// Where the HTTP server listens, if not at `http`.
+    /// The HTTP server's listen address, if it differs from `http`.
     #[serde(default)]
     pub http_listen: Option<Address>,
-    /// Where the peer server listens, if not at `peer`.
+    /// The peer server's listen address, if it differs from `peer`.
     #[serde(default)]
     pub peer_listen: Option<Address>,
 }
 
 impl NodeSettings {
-    /// Where the HTTP server of the node listens.
+    /// Returns the listen address of the node's HTTP server.
     pub fn http_listen(&self) -> &Address {
         self.http_listen.as_ref().unwrap_or(&self.http)
     }
 
-    /// Where the peer server of the node listens.
+    /// Returns the listen address of the node's peer server.
     pub fn peer_listen(&self) -> &Address {
         self.peer_listen.as_ref().unwrap_or(&self.peer)
     }
@@ -195,7 +195,7 @@ pub struct RaftSettings {
     pub heartbeat_ms: u64,
     /// The least time without a heartbeat after which a follower stands for election.
     pub election_min_ms: u64,
-    /// The most; each wait is drawn between the two.
+    /// The maximum election timeout. Each timeout is random between the minimum and this value.
     pub election_max_ms: u64,
     /// How long a leader that has lost its majority is silent before it tries to reach the others again.
     pub quorum_loss_probe_ms: u64,
@@ -209,9 +209,9 @@ pub struct RaftSettings {
     pub max_append_entries: u64,
     /// The most bytes of entries in one append to a peer.
     pub max_append_kb: u64,
-    /// A snapshot is taken, and the log purged, whenever so many entries were applied since the last.
+    /// A snapshot is taken, and the log purged, each time this many entries have been applied since the last snapshot.
     pub snapshot_every_entries: u64,
-    /// So many entries before a snapshot stay in the log, for followers that are a little behind.
+    /// The number of entries before a snapshot that stay in the log, for followers that lag slightly.
     pub keep_log_entries: u64,
     /// The most proposals that wait in the leader at one time; more are refused as overload.
     pub max_inflight_proposals: usize,
@@ -221,7 +221,7 @@ pub struct RaftSettings {
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields, default)]
 pub struct StorageSettings {
-    /// Memory for what was read from the store lately.
+    /// Memory for caching recent reads from the store.
     pub cache_mb: u64,
     /// Memory for recent log records, kept for followers and for apply.
     pub log_cache_mb: u64,
@@ -236,7 +236,7 @@ impl StorageSettings {
         (self.cache_mb << 20) / 4
     }
 
-    /// The rest, which is for what the state has read from them.
+    /// Returns the rest of the cache memory, which is for the state's read cache.
     #[must_use]
     pub fn state_cache_bytes(&self) -> usize {
         usize::try_from(3 * self.page_cache_bytes()).unwrap_or(usize::MAX)
@@ -261,7 +261,7 @@ pub struct HttpSettings {
     pub max_body_kb: u64,
     /// The longest body of an administrative request that carries a whole space or an import.
     pub max_page_body_kb: u64,
-    /// The most requests in work at one time; more are answered 503 at once.
+    /// The maximum number of requests in flight. Further requests get a 503 immediately.
     pub max_inflight_requests: usize,
     /// The most open connections of clients.
     pub max_connections: usize,
@@ -287,7 +287,7 @@ pub struct SignInSettings {
     pub failure_window_s: u64,
     /// How many passwords are hashed at one time; 0 for as many as there are cores.
     pub hash_workers: usize,
-    /// How many more may wait for their turn; more are answered 503 at once.
+    /// The number of further requests that may wait for a turn. Beyond that, requests get a 503 immediately.
     pub hash_queue: usize,
     /// How long they may wait for it.
     pub hash_wait_ms: u64,
@@ -329,7 +329,7 @@ pub struct PageSettings {
 #[serde(deny_unknown_fields, default)]
 pub struct LogSettings {
     pub format: LogFormat,
-    /// What is logged: a level (`info`), or directives by module (`info,mesto::http=debug`).
+    /// The log filter: a level (`info`), or directives by module (`info,mesto::http=debug`).
     pub level: String,
 }
 
@@ -462,7 +462,7 @@ pub enum ConfigError {
         path: String,
         /// The path of the key, or `.` for the file as a whole.
         key: String,
-        /// What is wrong, with line and column.
+        /// The error message, with line and column.
         message: String,
     },
     /// The file reads well, but its values cannot work.
@@ -515,7 +515,7 @@ impl Config {
         Ok((config, text))
     }
 
-    /// Checks a text; `name` is what errors call it, `directory` what relative paths start from.
+    /// Parses and validates a text. Errors refer to it as `name`, and relative paths start from `directory`.
     pub fn parse(text: &str, name: &str, directory: &Path) -> Result<Self, ConfigError> {
         let syntax = |key: String, message: String| ConfigError::Syntax {
             path: name.to_owned(),
@@ -555,13 +555,13 @@ impl Config {
         }
     }
 
-    /// The node with this id, if the file names it. Where the environment sets `MESTO_DATA_DIR`,
-    /// use [`Config::data_dir`] for its directory.
+    /// The node with this id, if the file names it. If the environment sets `MESTO_DATA_DIR`, use [`Config::data_dir`] for its
+    /// directory.
     pub fn node(&self, id: u64) -> Option<&NodeSettings> {
         self.nodes.iter().find(|node| node.id == id)
     }
 
-    /// Where a node keeps its data: `MESTO_DATA_DIR`, or else what the file says.
+    /// Returns a node's data directory: `MESTO_DATA_DIR`, or else the value in the file.
     pub fn data_dir(&self, node: &NodeSettings) -> PathBuf {
         env::var_os(DATA_DIR_VARIABLE)
             .filter(|value| !value.is_empty())
@@ -626,7 +626,7 @@ impl Config {
         })
     }
 
-    /// What is allowed but deserves a line in the log at start.
+    /// Returns the warnings to log at startup, about settings that are allowed but questionable.
     pub fn warnings(&self) -> Vec<String> {
         check::warnings(self)
     }

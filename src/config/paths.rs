@@ -46,7 +46,7 @@ pub(super) fn resolve_all(config: &mut Config, directory: &Path) -> Vec<Problem>
     for (key, path) in nodes.chain(others) {
         let literal = directory.join(&*path);
         let expanded = in_home(path);
-        // Of a path that cannot be expanded, the first folder is enough: the rest may be another node's.
+        // For a path that cannot be expanded, checking the first folder is enough, because the rest may belong to another node.
         let was_used = match (&expanded, path.iter().next()) {
             (None, Some(first)) => directory.join(first).exists(),
             _ => literal.exists(),

@@ -7,8 +7,8 @@ use url::Url;
 
 use super::{Config, Problem};
 
-/// Notes what is wrong with the URL, and removes the parts that would break links or reveal a secret in every email.
-/// A path stays, because the operator may redirect it.
+/// Records the URL's problems, and removes the parts that would break links or reveal a secret in every email. A path stays,
+/// because the operator may redirect it.
 pub(super) fn check(config: &mut Config) {
     let Some(text) = &mut config.mail.public_url else {
         return;

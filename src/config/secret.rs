@@ -29,7 +29,7 @@ const MOUNTED_MODE: u32 = 0o440;
 #[derive(Clone)]
 pub struct Secret(String);
 
-/// Why a secret could not be had.
+/// The reason why a secret could not be loaded.
 #[derive(Debug, Error)]
 pub enum SecretError {
     /// The file does not exist.
@@ -77,7 +77,7 @@ pub enum SecretError {
 }
 
 impl Secret {
-    /// Takes a secret from `text`; `place` is what an error calls its origin.
+    /// Parses a secret from `text`. Errors refer to its origin as `place`.
     pub fn new(text: &str, place: &str) -> Result<Self, SecretError> {
         let visible = text.bytes().all(|byte| byte.is_ascii_graphic());
         if visible && (MIN_SECRET_CHARS..=MAX_SECRET_CHARS).contains(&text.len()) {
@@ -187,7 +187,7 @@ pub fn create_secret_file(path: &Path) -> Result<bool, SecretError> {
         .write_all(text.as_bytes())
         .and_then(|()| file.sync_all());
     if written.is_err() {
-        // The next try must not take a part of a secret for one.
+        // The next attempt must not mistake a partial file for a secret.
         let _ = fs::remove_file(path);
     }
     written.map_err(failed)?;
@@ -203,7 +203,7 @@ pub fn write_private_file(path: &Path, text: &str) -> anyhow::Result<()> {
         let folder = File::open(folder_of(&target))?;
         // A file system without locks still serves a single writer.
         let _ = folder.lock();
-        // What a crash left may have another mode or owner.
+        // A file left by a crash may have a different mode or owner.
         let _ = fs::remove_file(&partial);
         let mut options = OpenOptions::new();
         options.write(true).create_new(true).mode(0o600);

@@ -17,7 +17,7 @@ use crate::archive::Location;
 /// The longest text that is stored, in bytes. All values together must fit into one record.
 const MAX_TEXT_BYTES: usize = 512;
 
-/// The variables that override a key. Of several for one key, the last wins.
+/// The variables that override a key. If several are set for one key, the last wins.
 const VARIABLES: [(&str, &str); 9] = [
     (ConfigSecret::SmtpPassword.key(), SMTP_PASSWORD_VARIABLE),
     (
@@ -83,7 +83,7 @@ impl Tables {
     }
 }
 
-/// Every key that the cluster can store, but for the secrets, with its default.
+/// Every key that the cluster can store, except the secrets, with its default.
 pub fn default_values() -> Values {
     Tables::default().values()
 }
@@ -105,8 +105,8 @@ impl Config {
         values
     }
 
-    /// This configuration with other `[mail]`, `[backup]` and `[webhooks]`, and what is wrong with those. A key that this build does not
-    /// know is ignored, because a later build may have stored it.
+    /// Returns this configuration with other `[mail]`, `[backup]` and `[webhooks]` values, and the problems with those values.
+    /// A key that this build does not know is ignored, because a later build may have stored it.
     pub fn with_values(&self, values: &Values) -> (Self, Vec<Problem>) {
         let (known, mut problems) = (default_values(), Vec::new());
         let usable = values.iter().filter(|&(key, value)| {

@@ -31,7 +31,7 @@ fn unsound(result: Result<Config, ConfigError>) -> Vec<String> {
 }
 
 #[test]
-fn nodes_are_enough() {
+fn file_with_only_nodes_is_valid() {
     let config = parse(ONE_NODE).expect("a list of nodes is a configuration");
     assert_eq!(config.raft.heartbeat_ms, 50);
     assert_eq!(
@@ -59,7 +59,7 @@ fn the_committed_file_states_the_defaults() {
     assert!(whole.warnings().is_empty(), "{:?}", whole.warnings());
 }
 
-/// Whoever follows the guide to the end has all of its pieces in one file.
+/// A reader who follows the whole guide ends up with all its snippets in one file.
 #[test]
 fn the_configuration_of_the_guide_for_operators_is_sound() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/operating/configuration.md");
@@ -105,7 +105,7 @@ fn every_default_is_written_and_explained_in_the_committed_file() {
 }
 
 #[test]
-fn the_limits_are_those_of_the_file() {
+fn limits_come_from_the_file() {
     assert_eq!(parse(ONE_NODE).expect("sound").limits(), Limits::default());
     let text = "[http]\nmax_body_kb = 8\nwrite_ms = 700\n[sign_in]\nfailure_window_s = 60";
     let limits = with(text).expect("sound").limits();
@@ -129,7 +129,7 @@ fn a_renamed_key_works_under_either_name_but_not_under_both() {
 }
 
 #[test]
-fn paths_start_from_the_file() {
+fn paths_are_relative_to_the_file() {
     let config = parse(ONE_NODE).expect("sound");
     assert_eq!(
         config.node(1).expect("node 1").data,
@@ -184,7 +184,7 @@ fn a_wrong_type_is_refused_by_its_path() {
 }
 
 #[test]
-fn what_is_no_toml_is_refused_with_its_line() {
+fn invalid_toml_is_refused_with_its_line() {
     let error = parse("[raft\n").expect_err("a bracket is missing");
     assert!(error.to_string().contains("line 1"), "{error}");
 }
@@ -196,7 +196,7 @@ fn a_file_without_nodes_is_refused() {
 }
 
 #[test]
-fn unsound_values_are_all_told_at_once() {
+fn all_invalid_values_are_reported_at_once() {
     let told = unsound(with(
         "[raft]\nheartbeat_ms = 100\n[http]\nmax_body_kb = 1\n[storage]\ncache_mb = 0",
     ));
@@ -244,7 +244,7 @@ fn elections_must_leave_room_for_heartbeats() {
 }
 
 #[test]
-fn nodes_must_be_apart() {
+fn nodes_must_be_distinct() {
     let two = |id: u64, http: &str, peer: &str, data: &str| {
         parse(&format!(
             "{ONE_NODE}\n[[nodes]]\nid = {id}\nhttp = \"{http}\"\npeer = \"{peer}\"\ndata = \"{data}\""
@@ -293,7 +293,7 @@ fn a_node_may_listen_elsewhere_than_it_is_reached() {
 }
 
 #[test]
-fn what_is_unwise_is_said() {
+fn questionable_settings_produce_warnings() {
     let two = format!(
         "{ONE_NODE}\n{}",
         ONE_NODE
@@ -362,7 +362,7 @@ mod secrets {
     }
 
     #[test]
-    fn a_missing_or_malformed_secret_says_where() {
+    fn missing_or_malformed_secret_error_names_its_location() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let config = config_in(directory.path());
         let error = config.cluster_secret().expect_err("there is none");
