@@ -1,7 +1,7 @@
 //! Adapters from the storage engine to the domain's store traits.
 //!
-//! The domain's store cannot fail; a real one can. A transaction latches a failure and refuses to commit after it, so
-//! nothing that was decided on a failed read ever becomes state. Whoever meets one, deciding or reading, is stopped there.
+//! The domain's store cannot fail; a real one can. A transaction latches a failure and refuses to commit after it, so nothing
+//! that was decided on a failed read ever becomes state. A decision or a read that hits a failure stops at that point.
 
 use std::ops::RangeInclusive;
 use std::panic::resume_unwind;

@@ -14,7 +14,7 @@ const THRESHOLD_MAX_BYTES: u64 = 2 << 30;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct DiskSpace {
-    /// What this process may still write.
+    /// The space that is available to this process.
     pub(super) free_bytes: u64,
     pub(super) size_bytes: u64,
 }

@@ -8,8 +8,9 @@ use tokio::net::{TcpListener, TcpSocket, lookup_host};
 
 use crate::config::Address;
 
-/// How many connections may wait to be accepted; Linux allows as many unless `net.core.somaxconn` says otherwise. When a node dies, all
-/// its clients come to the others at once, and each for whom the usual 128 places do not suffice waits a second or more for TCP to try again.
+/// How many connections may wait to be accepted; Linux allows as many unless `net.core.somaxconn` says otherwise. When a node
+/// dies, all its clients connect to the other nodes at once. With the usual backlog of 128, the excess clients would wait a
+/// second or more for TCP to retry.
 const BACKLOG: u32 = 4_096;
 
 /// Listens on the first address of that name on which it can.

@@ -113,7 +113,7 @@ impl Mail {
         }
     }
 
-    /// Runs the mailer, with the settings of each moment, until it is told to stop.
+    /// Runs the mailer with the current settings until it is stopped.
     pub(super) async fn run_mailer(
         self: Arc<Self>,
         service: Arc<Service>,

@@ -17,7 +17,7 @@ const FILE: &str = "notes.json";
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Notes {
-    /// The other members that had a mail server when they last answered, each with whether its own file said so.
+    /// The other members that had a mail server when they last responded, each with whether its own file configured it.
     pub(super) mail_servers: BTreeMap<u64, bool>,
     /// The counters of [`Alerts`](mesto_service::doctor::alerts::Alerts).
     pub(super) alerts: BTreeMap<String, u32>,

@@ -142,7 +142,7 @@ impl Outbound {
         self.notes.save();
     }
 
-    /// Ships what is left.
+    /// Ships the remaining entries.
     pub(super) async fn stop_backup(&mut self) {
         self.shipper.0.send_replace(true);
         if let Err(error) = (&mut self.shipper.1).await {

@@ -26,7 +26,7 @@ const CERTIFICATE: [&str; 2] = ["tls.cert_file", "tls.key_file"];
 /// Replaces the log filter with the one for a value of `log.level`.
 pub type SetLogLevel = Box<dyn Fn(&str) -> anyhow::Result<()> + Send>;
 
-/// What a node needs to reload its configuration.
+/// The state that a node needs to reload its configuration.
 pub struct Reloader {
     /// SIGHUP. One that arrived during start-up is handled when the node serves.
     pub hangups: Signal,

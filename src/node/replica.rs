@@ -24,7 +24,7 @@ use super::rotation::data_key::{self, DataKeyFile};
 use super::rotation::{Secrets, Which, rotate, unfinished::UnfinishedRotations};
 use crate::config::Secret;
 
-// Whoever asks for a snapshot waits for as long as consensus does.
+// A snapshot request has the same timeout as the consensus layer.
 const _: () = assert!(mesto_service::limits::SNAPSHOT_S == mesto_raft::SNAPSHOT_TIMEOUT.as_secs());
 const _: () = assert!(mesto_service::replica::ADMISSIONS_FORMAT == mesto_raft::ADMISSIONS_FORMAT);
 
@@ -143,7 +143,7 @@ impl Replica for ClusterReplica {
     }
 
     fn leads(&self) -> bool {
-        // What only a leader does, such as sending email, is not for a node that refuses clients.
+        // A node that refuses clients must not run leader tasks, such as sending email.
         self.node.vitals().leads && self.refuses_clients().is_none()
     }
 
@@ -436,7 +436,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_reader_that_meets_damage_goes_no_further_and_the_node_ends() {
+    async fn reader_that_hits_damage_stops_and_ends_the_node() {
         let (replica, unreadable) = alone().await;
         let state = replica.node.state();
         let (mut import, mut digest) = (state.import().expect("it begins"), Digest::EMPTY);
@@ -459,7 +459,7 @@ mod tests {
         };
         assert_eq!(read(b"a key"), (Ok(()), true));
         unreadable.store(true, Ordering::Relaxed);
-        // What was read before is known, and does not meet the damage.
+        // A key that was read before is cached, so the read does not hit the damage.
         assert_eq!(read(b"a key"), (Ok(()), true));
         assert_eq!(
             read(b"some other key"),
@@ -470,7 +470,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_decision_goes_no_further_once_its_transaction_has_failed() {
+    async fn decision_stops_after_its_transaction_fails() {
         let (replica, _) = alone().await;
         let mut transaction = replica.node.state().transaction();
         transaction.put(b"a key", vec![0; mesto_storage::MAX_VALUE_BYTES + 1]);
@@ -485,7 +485,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_reader_that_panics_on_a_sound_disk_is_a_defect_of_its_own() {
+    async fn reader_panic_on_a_sound_disk_is_not_treated_as_damage() {
         let (replica, _) = alone().await;
         let view = || replica.view(&mut |_, _| panic!("of the reader's"));
         assert!(catch_unwind(AssertUnwindSafe(view)).is_err());

@@ -1,8 +1,8 @@
 //! Node start-up and graceful shutdown.
 //!
-//! The end has an order. First leadership is handed over, while everything else goes on; then no more connections are
-//! accepted and the requests in flight end; then peers are no longer listened to, and consensus stops. A client that is
-//! told to try again finds the new leader at once.
+//! Shutdown has a fixed order. First the node hands over leadership while everything else keeps running. Then it stops
+//! accepting connections and finishes the requests in flight. Last, it stops listening to peers and stops consensus. A client
+//! that is asked to retry finds the new leader immediately.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -54,7 +54,7 @@ pub struct ConsensusFailed(String);
 /// heartbeat.
 ///
 /// # Errors
-/// What keeps it from starting, or the failure that ended it: a store that can no longer be written is final.
+/// Returns the error that prevented the start or ended the node. A store that can no longer be written is fatal.
 pub async fn serve(
     config: Config,
     id: u64,
@@ -231,7 +231,8 @@ pub async fn serve(
         watcher.abort();
     }
     if ended.is_ok() {
-        // A node that has failed may go on after a self-repair, and systemd would end one that has said this.
+        // A failed node may continue after a self-repair, and systemd would kill a process that has announced that it is
+        // stopping.
         systemd::stopping();
         outbound.stop_sending().await;
         node.step_down().await;
@@ -242,7 +243,7 @@ pub async fn serve(
         outbound.stop_backup().await;
     }
     drop(outbound);
-    // Before consensus: what peers go on saying would find nobody, and be logged as a failure.
+    // Stop the peer server before consensus, or incoming messages would have no receiver and be logged as failures.
     stop_peers.send_replace(true);
     if tokio::time::timeout(STOP_TIMEOUT, &mut peers)
         .await
@@ -261,15 +262,15 @@ pub async fn serve(
     ended
 }
 
-/// Ends the process later, whatever still waits by then for a disk that does not answer. What was acknowledged is on other disks
-/// too, and whoever starts the node again should be able to.
+/// Ends the process after a timeout, even if work is still blocked on a hung disk. Acknowledged writes are on other disks too,
+/// and a restart of the node must remain possible.
 fn exit_after_timeout() {
     let end = || {
         std::thread::sleep(END_TIMEOUT);
         tracing::error!("a task still waits for the disk; exiting without it");
         std::process::exit(1);
     };
-    // Without another thread it ends all the same, unless the disk hangs.
+    // If the thread cannot be spawned, the process still ends unless the disk hangs.
     let _ = std::thread::Builder::new()
         .name("end".to_owned())
         .spawn(end);

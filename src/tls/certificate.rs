@@ -33,7 +33,7 @@ pub(crate) struct Certificate {
     pub(crate) fields: Fields,
 }
 
-/// What Mesto reads from a certificate itself. Verification is left to rustls.
+/// The certificate fields that Mesto parses itself. Verification is left to rustls.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Fields {
     pub(crate) not_before: Timestamp,
@@ -163,7 +163,7 @@ fn time(reader: BERReader<'_, '_>) -> ASN1Result<Timestamp> {
     } else {
         reader.read_generalized_time()?.datetime().unix_timestamp()
     };
-    // 31 December 9999 stands for "never", and is a day beyond what a timestamp holds.
+    // 31 December 9999 means "never", and is a day beyond what a timestamp holds.
     Ok(Timestamp::from_second(seconds).unwrap_or(Timestamp::MAX))
 }
 

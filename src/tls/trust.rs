@@ -14,7 +14,7 @@ use rustls::{
 
 use super::{Fields, HTTP_ALPN, OPERATOR_ALPN, operator_key};
 
-/// What is trusted in addition to the system's authorities and the name that was connected to.
+/// The certificates and names that are trusted in addition to the system's authorities and the name that was connected to.
 #[derive(Default)]
 pub(crate) struct Trust {
     /// Private authorities, or self-signed certificates of servers.
@@ -35,7 +35,7 @@ impl Trust {
         authorities.extend(rustls_native_certs::load_native_certs().certs);
         let mut roots = RootCertStore::empty();
         roots.add_parsable_certificates(authorities.iter().cloned());
-        // Any label will do in the place of a wildcard.
+        // Any label can replace a wildcard.
         let names = self.names.iter().map(|name| name.replacen('*', "node", 1));
         let key = self.operator_token.as_deref().map(operator_key);
         let key = key.transpose().context("cannot derive a TLS key")?;

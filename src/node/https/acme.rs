@@ -19,7 +19,7 @@ use rustls::pki_types::PrivatePkcs8KeyDer;
 use super::{Https, acme_http::AcmeHttp, acme_renewal::RenewalInfo, handshake::server_config, now};
 use crate::tls::{Certificate, Fields};
 
-/// How often a node looks at its state.
+/// How often a node polls its state.
 const POLL: Duration = Duration::from_millis(250);
 /// The wait after each failure in a row. Let's Encrypt allows five failed validations of a name in an hour.
 const BACKOFF_S: [u64; 10] = [
@@ -193,7 +193,7 @@ impl Acme {
         self.put(attempt(retry_at, Some(error))).await
     }
 
-    /// Clears what the attempts left. It is a step of its own, so that the next leader does it if this one dies.
+    /// Clears the records of earlier attempts. This is a separate step, so that the next leader performs it if this one dies.
     async fn note_success(&self) -> anyhow::Result<()> {
         let Some(attempt) = self.attempt().filter(|attempt| attempt.count > 0) else {
             return Ok(());
@@ -276,7 +276,7 @@ impl Acme {
     }
 }
 
-/// The wait after so many attempts in a row, from 1.
+/// Returns the wait after `attempts` consecutive attempts, counted from 1.
 fn wait_s(attempts: u32, retry_after: Option<Duration>) -> u64 {
     let backoff_s = BACKOFF_S[(attempts as usize).clamp(1, BACKOFF_S.len()) - 1];
     let asked_s = retry_after.map_or(0, |wait| wait.as_secs().saturating_add(1));

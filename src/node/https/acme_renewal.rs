@@ -16,7 +16,7 @@ const INTERVAL: Duration = Duration::from_secs(6 * 3_600);
 const MIN_INTERVAL: Duration = Duration::from_secs(60);
 const MAX_INTERVAL: Duration = Duration::from_secs(24 * 3_600);
 
-/// The authority's latest answer about one certificate. It is not shared, so a new leader asks again.
+/// The authority's latest response about one certificate. It is not shared, so a new leader asks again.
 pub(super) struct RenewalInfo {
     pub(super) certificate: CertificateIdentifier<'static>,
     /// `None` if the authority has never suggested a time.

@@ -23,7 +23,7 @@ const ACME_ALPN: &[u8] = b"acme-tls/1";
 pub(in crate::node) struct Acceptor {
     https: Arc<Https>,
     service: Arc<Service>,
-    /// A self-signed certificate for the time before ACME has issued one, so that probes get an answer.
+    /// A self-signed certificate for the time before ACME has issued one, so that probes get a response.
     placeholder: Arc<ServerConfig>,
 }
 

@@ -1,4 +1,4 @@
-//! HTTPS on a node's client port: the certificate in use, and what follows from it for requests, health and metrics.
+//! HTTPS on a node's client port: the certificate in use, and its effects on requests, health and metrics.
 
 mod acme;
 mod acme_http;
@@ -37,7 +37,7 @@ pub(super) struct Https {
     settings: TlsSettings,
     /// `None` until ACME has issued one.
     served: RwLock<Option<Served>>,
-    /// With ACME: what commands get, see [`operator_key`].
+    /// With ACME, the TLS configuration for commands: see [`operator_key`].
     for_operators: RwLock<Option<Arc<ServerConfig>>>,
     /// Why ACME has no new certificate.
     acme_error: Mutex<Option<String>>,
@@ -50,7 +50,7 @@ struct Served {
     config: Arc<ServerConfig>,
 }
 
-/// What a reload has read and checked, and not yet applied.
+/// An update that a reload has read and validated but not yet applied.
 pub(super) enum Update {
     Files(Certificate, Arc<ServerConfig>),
     Nothing,
@@ -84,7 +84,7 @@ impl Https {
         Ok(())
     }
 
-    /// Reads what a configuration changes without a restart.
+    /// Reads the part of a configuration that can change without a restart.
     pub(super) fn prepare(&self, config: &Config) -> anyhow::Result<Update> {
         let Some((cert_file, key_file)) = config.tls.files().filter(|_| !self.settings.uses_acme())
         else {
@@ -147,7 +147,7 @@ impl Https {
         served.as_ref().map(|it| it.certificate.fields.clone())
     }
 
-    /// It does not make the node unready: a load balancer must go on sending the authority's challenge here.
+    /// The problem does not make the node unready: a load balancer must keep sending the authority's challenge here.
     pub(super) fn problem(&self) -> Option<NodeProblem> {
         let error = self.acme_error.lock().clone();
         let state = match self.fields().map(|fields| fields.not_after) {

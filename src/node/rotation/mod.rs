@@ -26,7 +26,8 @@ pub(super) enum Which {
     OperatorToken,
 }
 
-/// What one member is asked to do. Steps travel as JSON, so an older build refuses a step that it does not know.
+/// A rotation step that one member is asked to perform. Steps travel as JSON, so an older build refuses a step that it does not
+/// know.
 #[derive(Serialize, Deserialize)]
 pub(super) enum Step {
     Check(Which),

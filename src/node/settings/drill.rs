@@ -69,7 +69,7 @@ impl AncestorSigns {
         next_look: Duration,
     ) {
         let since_restore = ancestor.restored_at_ms + SKEW_MS..=now_ms + SKEW_MS;
-        // A quiet cluster writes nothing for hours. One that can be asked shows its life in the meantime.
+        // A quiet cluster writes nothing for hours. A reachable cluster shows that it is alive in the meantime.
         let lasts_ms = match u64::try_from(next_look.as_millis()) {
             Ok(next_ms) if self.was_reachable => MINUTE_MS + 2 * next_ms,
             _ => DAY_MS,

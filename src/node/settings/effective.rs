@@ -58,7 +58,7 @@ impl Local {
     }
 }
 
-/// Where this node's own settings send an email.
+/// The route of an email under this node's own settings.
 pub(in crate::node) enum Route {
     Off,
     /// Emails wait, because this cluster may be a drill.

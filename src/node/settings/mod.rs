@@ -36,13 +36,13 @@ const UNTRIED_KEYS: [&str; 7] = [
     "backup.recipient",
 ];
 
-/// Which settings a restored cluster leaves off.
+/// The settings that a restored cluster leaves disabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Pause {
     None,
     /// All that reach the outside.
     Copy,
-    /// Those that were stored up to this index of the old cluster, which may still be running.
+    /// The settings that were stored up to this index of the old cluster, which may still be running.
     Restored {
         index: u64,
     },
