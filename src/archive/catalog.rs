@@ -5,9 +5,9 @@
 //! CLUSTER/log/2026-11-30T03/FIRST-LAST-TIME.log
 //! ```
 //!
-//! `TIME` is the cluster's time when the file was made, in milliseconds since the epoch. It stands still between writes, so `WRITTEN` is
-//! the time that a write would have got at that moment. Names sort by index, and the folders by hour keep listings short. Encrypted
-//! files have a further suffix. Files with other names are left alone.
+//! `TIME` is the cluster's time when the file was made, in milliseconds since the epoch. It does not advance between writes, so
+//! `WRITTEN` is the time that a write would have got at that moment. Names sort by index, and the folders by hour keep listings
+//! short. Encrypted files have a further suffix. Files with other names are left alone.
 
 use std::io::{self, Read, Write};
 use std::ops::RangeInclusive;
@@ -145,7 +145,7 @@ impl Archive {
         self.segments_in(LOG, after)
     }
 
-    /// The same for one folder.
+    /// Lists the segments in one folder.
     pub(super) fn segments_in(&self, folder: &str, after: &str) -> anyhow::Result<Vec<Segment>> {
         let listed = self.store.list(folder, after)?;
         let mut segments: Vec<Segment> = listed.into_iter().filter_map(Segment::parse).collect();

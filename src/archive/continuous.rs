@@ -70,7 +70,7 @@ impl ContinuousBackup {
         Ok(backup)
     }
 
-    /// Ships what is left, whether this node leads or not: the next leader may be stopping too.
+    /// Ships the remaining entries even if this node is not the leader, because the next leader may be stopping too.
     pub(crate) async fn stop(self) {
         let (done, shipped) = oneshot::channel();
         if self.stop.send(done).is_ok()

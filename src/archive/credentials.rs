@@ -301,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn a_renewed_file_is_read_again_and_a_half_written_one_is_passed_over() {
+    fn renewed_file_is_reloaded_and_partial_file_is_skipped() {
         let file = tempfile::NamedTempFile::new().expect("a temporary file");
         let write = |id: &str, rest: &str| {
             let text = format!("[default]\naws_access_key_id = {id}\n{rest}");

@@ -14,7 +14,7 @@ use tempfile::NamedTempFile;
 use super::store::{Object, PIECE_BYTES, Store, Upload};
 
 const PARTIAL_PREFIX: &str = ".partial-";
-/// After this long without a write, a partial file has no writer any more.
+/// A partial file that has not been written for this long is abandoned.
 const PARTIAL_MAX_AGE: Duration = Duration::from_secs(24 * 3_600);
 
 /// It never creates its root: that would hide a volume that is not mounted.

@@ -9,7 +9,7 @@ use age::{DecryptError, Decryptor, Encryptor, x25519};
 use anyhow::{Context as _, anyhow, bail, ensure};
 
 const MAGIC: &[u8] = b"age-encryption.org/";
-/// So many of a recipient's last characters are in the names of its files.
+/// The number of a recipient's last characters that appear in the names of its files.
 const TAG_CHARS: usize = 8;
 
 /// An age public key.

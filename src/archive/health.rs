@@ -17,7 +17,8 @@ use prometheus_client::metrics::counter::ConstCounter;
 use super::peers::Note;
 
 const CHECK_INTERVAL: Duration = Duration::from_millis(250);
-/// A failure raises the alarm when it has lasted so long. At the first start, followers look before the leader has written anything.
+/// A failure raises the alarm when it has lasted this long. At the first start, followers check before the leader has written
+/// anything.
 const FAILURE_GRACE: Duration = Duration::from_secs(5);
 /// How much older than two intervals of shipping the backup may be. Followers learn of new files some seconds late.
 const AGE_GRACE: Duration = Duration::from_secs(15);
@@ -204,8 +205,8 @@ pub(crate) struct BackupSummary {
 }
 
 impl BackupMetrics {
-    /// Takes the notes of the members that have answered lately, and returns this node's note for them. A node calls it a few times a
-    /// second.
+    /// Takes the notes of the members that have responded recently, and returns this node's note for them. A node calls it a
+    /// few times a second.
     pub(crate) fn exchange_notes(&self, heard: BTreeMap<NodeId, String>) -> Option<String> {
         let mut health = self.0.lock();
         health.heard = heard;
@@ -268,7 +269,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_age_is_that_of_the_oldest_write_that_is_not_shipped() {
+    fn age_comes_from_the_oldest_unshipped_write() {
         let ago = |seconds| Instant::now() - Duration::from_secs(seconds);
         let mut health = Health {
             unshipped: [(5, ago(30)), (9, ago(10))].into(),

@@ -107,7 +107,7 @@ impl Inventory {
         self.store();
     }
 
-    /// Forgets everything, because the archive begins anew.
+    /// Forgets everything, because the archive starts over.
     pub(super) fn clear(&mut self) {
         (self.base, self.segments, self.is_foreign) = (None, BTreeMap::new(), false);
         self.store();

@@ -51,13 +51,13 @@ pub(super) fn place(location: &Location, s3: &S3Options) -> String {
     blake3::hash(address.as_bytes()).to_hex()[..16].to_owned()
 }
 
-/// The other voters, as far as they have answered lately.
+/// The other voters that have responded recently.
 pub(super) struct Peers {
     pub(super) notes: Vec<(NodeId, Note)>,
     leader: Option<NodeId>,
     /// Whether this node is the only voter.
     pub(super) is_alone: bool,
-    /// Whether a majority has answered, this node included.
+    /// Whether a majority has responded, this node included.
     pub(super) has_majority: bool,
     /// Whether one of them, or the leader, runs a build that may have made the marker without saying so.
     pub(super) has_silent_build: bool,

@@ -45,7 +45,7 @@ mod tests {
     }
 
     #[test]
-    fn a_jump_ahead_costs_one_day_and_later_days_cost_one_each() {
+    fn clock_jump_prunes_one_day_and_each_later_day_one_more() {
         assert_eq!(expired_on(100..=130, 190), 1);
         for days in 0..20 {
             let count = expired_on((100..=130).chain(190..=190 + days), 190 + days);

@@ -23,7 +23,7 @@ use super::store::{Object, PIECE_BYTES, Store, Upload, wait};
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 /// How long one request, of at most [`PIECE_BYTES`], may take.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
-/// The shipper tries again by itself, so the client only bridges single failures.
+/// The shipper retries by itself, so the client only covers single failures.
 const RETRIES_MAX: usize = 2;
 const RETRY_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -100,7 +100,8 @@ impl Bucket {
     }
 }
 
-/// The cause of a failure. Of a response's body it takes only the code: the rest may repeat the access key and the session token.
+/// Returns the cause of a failure. It takes only the code from a response body, because the rest may repeat the access key and
+/// the session token.
 fn cause(error: object_store::Error) -> String {
     let error = anyhow::Error::new(error);
     let text = format!("{error:#}");

@@ -1,8 +1,8 @@
 //! The shipper: the leader writes segments and bases to the archive, checks its newest chain, and has it pruned.
 //!
-//! Every voter follows the archive's end, and keeps the later entries in its log, so a new leader goes on where the old one stopped. In
-//! a directory, a follower lists the files, and so notices one that it does not share. In a bucket each request costs money, so it takes
-//! the leader's word. A booking waits for none of this.
+//! Every voter follows the archive's end, and keeps the later entries in its log, so a new leader resumes where the old one
+//! stopped. In a directory, a follower lists the files, and so notices one that it does not share. In a bucket each request
+//! costs money, so it trusts the leader's report. Bookings never wait for shipping.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -26,7 +26,7 @@ use super::{Archive, Base, Location, Settings};
 const TICK: Duration = Duration::from_millis(100);
 /// How long the other voters need to be heard after a start or a change. A step that they could object to waits so long.
 const HEARING: Duration = Duration::from_secs(2);
-/// A segment's time is later than the cluster's by up to so many milliseconds, which depend on the node.
+/// A segment's time is later than the cluster's by up to this many milliseconds, depending on the node.
 const NAME_OFFSETS_MS: u64 = 32;
 
 /// How often an archive may be asked.
@@ -52,7 +52,7 @@ const BUCKET: Pace = Pace {
 /// How often a follower that waits for no file makes sure that it can still reach a bucket.
 const ACCESS_INTERVAL: Duration = Duration::from_secs(3_600);
 
-/// Runs until a stop is asked for, or nobody is left to ask.
+/// Runs until a stop is requested or all handles are dropped.
 pub(super) fn run(
     (node, id): (Node, NodeId),
     data_dir: &Path,
@@ -458,7 +458,7 @@ impl Shipper {
         Ok(())
     }
 
-    /// Begins a base if one is due. `is_needed` says that the log cannot go on from the archive's end.
+    /// Begins a base if one is due. `is_needed` means that the log cannot continue from the archive's end.
     fn begin_base(&mut self, archive: &Archive, is_needed: bool) -> anyhow::Result<()> {
         let (newest, settings) = (self.view.bases.last(), &self.settings);
         let is_outdated = |base: &Base| {

@@ -33,7 +33,7 @@ pub(super) trait Store: Send + Sync {
     /// Removes files. One that is gone already is no error.
     fn remove(&self, names: &[&str]) -> anyhow::Result<()>;
 
-    /// Removes what killed writers have left, where the store does not do that itself.
+    /// Removes the partial files of killed writers, unless the store does that itself.
     fn remove_partial_files(&self) -> anyhow::Result<()> {
         Ok(())
     }

@@ -136,7 +136,7 @@ impl View {
         }
     }
 
-    /// Notices an archive with entries that the cluster never made. Returns `false` if that cannot be told yet.
+    /// Detects an archive with entries that the cluster never made. Returns `false` if that cannot be determined yet.
     fn check_history(&mut self, node: &Node, segments: &[Segment]) -> anyhow::Result<bool> {
         let applied = || *node.applied().borrow();
         if self.end() > applied() {
