@@ -64,7 +64,7 @@ pub(crate) fn authority(store: &dyn Store, actor: Actor) -> Result<Authority, Re
     let Actor::Member(id) = actor else {
         return Ok(Authority::All);
     };
-    let user = keys::user::get(store, id).filter(User::is_active);
+    let user = keys::USER.get(store, id).filter(User::is_active);
     match user.ok_or(Refusal::Forbidden)?.role {
         Role::Admin => Ok(Authority::All),
         Role::FrontDesk(space) => Ok(Authority::Space { own: id, space }),
@@ -99,7 +99,9 @@ pub(crate) fn check_role(store: &dyn Store, role: Role) -> Result<(), Refusal> {
     let Role::FrontDesk(space) = role else {
         return Ok(());
     };
-    let space = keys::space::get(store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+    let space = keys::SPACE
+        .get(store, space)
+        .ok_or(Refusal::NotFound(Kind::Space))?;
     if space.is_archived() {
         return Err(Refusal::Archived(Kind::Space));
     }
@@ -114,7 +116,11 @@ pub(crate) fn admission(
     token: Option<TokenHash>,
 ) -> Result<Option<Invite>, Refusal> {
     let Some(token) = token else {
-        return match keys::settings::get(store).registration.admits(email) {
+        return match keys::SETTINGS
+            .get_or_default(store)
+            .registration
+            .admits(email)
+        {
             Ok(()) => Ok(None),
             Err(Closed::Invitation) => Err(Refusal::InvitationNeeded),
             Err(Closed::Domain) => Err(Refusal::EmailDomainRefused),
@@ -122,11 +128,12 @@ pub(crate) fn admission(
     };
     // A later state may no longer have the space.
     let has_its_space = |invite: &Invite| match invite.role {
-        Role::FrontDesk(space) => keys::space::get(store, space).is_some(),
+        Role::FrontDesk(space) => keys::SPACE.get(store, space).is_some(),
         Role::Member | Role::Admin => true,
     };
-    let invite = keys::invite_by_hash::get(store, token)
-        .and_then(|id| keys::invite::get(store, id))
+    let invite = keys::INVITE_BY_HASH
+        .get(store, token)
+        .and_then(|id| keys::INVITE.get(store, id))
         .filter(|invite| invite.admits(email, now) && has_its_space(invite));
     invite.map(Some).ok_or(Refusal::InviteInvalid)
 }
@@ -140,7 +147,7 @@ pub(crate) fn account(store: &dyn Store, actor: Actor, id: UserId) -> Result<Use
 }
 
 fn existing(store: &dyn Store, id: UserId) -> Result<User, Refusal> {
-    match keys::user::get(store, id) {
+    match keys::USER.get(store, id) {
         Some(user) if user.status != UserStatus::Erased => Ok(user),
         _ => Err(Refusal::NotFound(Kind::User)),
     }
@@ -169,7 +176,7 @@ pub(crate) fn account_booked_for(
         (None, Actor::Operator | Actor::System) => return Err(Refusal::BadCommand),
     };
     let account = if actor == Actor::Member(user) {
-        keys::user::get(store, user).ok_or(Refusal::Forbidden)?
+        keys::USER.get(store, user).ok_or(Refusal::Forbidden)?
     } else if manages_desk(store, authority(store, actor)?, desk) {
         existing(store, user)?
     } else {
@@ -186,7 +193,9 @@ pub(crate) fn account_booked_for(
 /// vouches for them.
 fn check_verified(store: &dyn Store, actor: Actor, user: &User) -> Result<(), Refusal> {
     let is_for_oneself = actor == Actor::Member(user.id);
-    if is_for_oneself && user.email_verified_at.is_none() && keys::settings::get(store).verify_email
+    if is_for_oneself
+        && user.email_verified_at.is_none()
+        && keys::SETTINGS.get_or_default(store).verify_email
     {
         return Err(Refusal::EmailUnverified);
     }
@@ -197,7 +206,9 @@ fn manages_desk(store: &dyn Store, authority: Authority, desk: DeskId) -> bool {
     let Authority::Space { space, .. } = authority else {
         return authority == Authority::All;
     };
-    keys::desk::get(store, desk).is_some_and(|desk| desk.space == space)
+    keys::DESK
+        .get(store, desk)
+        .is_some_and(|desk| desk.space == space)
 }
 
 /// Moving another user's booking requires managing the target desk too. A move that adds anything requires that its user may book.
@@ -232,7 +243,8 @@ pub(crate) fn own_booking(
     id: BookingId,
 ) -> Result<Booking, Refusal> {
     let authority = authority(store, actor)?;
-    keys::booking::get(store, id)
+    keys::BOOKING
+        .get(store, id)
         .filter(|booking| authority.covers_booking(booking))
         .ok_or(Refusal::NotFound(Kind::Booking))
 }

@@ -203,18 +203,18 @@ pub fn remove_unreadable(
         match place {
             KeyPlace::SigningKey(_) => {}
             KeyPlace::SecondFactor(user) => {
-                let factor = keys::second_factor::get(store, user);
+                let factor = keys::SECOND_FACTOR.get(store, user);
                 lost.second_factors +=
                     usize::from(factor.is_some_and(|it| it.confirmed_at.is_some()));
-                keys::second_factor::delete(store, user);
+                keys::SECOND_FACTOR.delete(store, user);
             }
             KeyPlace::ClientSecret(id) => {
                 lost.client_secrets += 1;
-                keys::client_secret::delete(store, id);
+                keys::CLIENT_SECRET.delete(store, id);
                 keys::passwords_off::set(store, false);
-                if let Some(mut provider) = keys::provider::get(store, id) {
+                if let Some(mut provider) = keys::PROVIDER.get(store, id) {
                     provider.has_client_secret = false;
-                    keys::provider::put(store, &provider);
+                    keys::PROVIDER.save(store, &provider);
                 }
             }
             KeyPlace::ConfigSecret(_, secret) => {
@@ -223,7 +223,7 @@ pub fn remove_unreadable(
             }
             KeyPlace::WebhookKey => {
                 lost.webhooks = crate::query::webhooks(store).len();
-                keys::webhook_key::delete(store);
+                keys::WEBHOOK_KEY.delete(store);
             }
             KeyPlace::AcmeAccount | KeyPlace::AcmeCertificate => {
                 lost.acme_keys = true;
@@ -232,9 +232,9 @@ pub fn remove_unreadable(
         }
     }
     // The cluster then sets up its keys as a new one does, with its next signing key.
-    keys::data_key::delete(store);
-    for key in keys::signing_key::all(store) {
-        keys::signing_key::delete(store, key.id);
+    keys::DATA_KEY.delete(store);
+    for key in keys::SIGNING_KEY.all(store) {
+        keys::SIGNING_KEY.delete(store, key.id);
     }
     Some(lost)
 }

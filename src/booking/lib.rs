@@ -4,7 +4,7 @@
 //! service ─ Envelope ─▶ log ─ bytes ─▶ apply(store, stamp, bytes) ─ bytes ─▶ Reply ─▶ service
 //!                                          │ reads and writes
 //!                                          ▼
-//! service ─ query::…(store) ◀────────── keys (one file per kind of record)
+//! service ─ query::…(store) ◀────────── keys (tables and indexes)
 //! ```
 //!
 //! The only entry point for writes is [`apply`], a synchronous function over a [`StoreMut`] and a stamped

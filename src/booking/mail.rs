@@ -306,7 +306,7 @@ pub fn notification_of_any_age(
     let (topic, subject) = subject(&event.kind)?;
     let email = EmailId::assigned(event.index, event.ordinal);
     if let EventKind::GuestEmailDue { booking, .. } = event.kind {
-        let booking = keys::booking::get(store, booking)?;
+        let booking = keys::BOOKING.get(store, booking)?;
         keys::booking_info::get(store, &booking).guest?;
         let user = booking.user;
         return Some(Notification {
@@ -325,10 +325,11 @@ pub fn notification_of_any_age(
     };
     // A suspended member keeps their bookings, and must be notified of changes to them.
     let is_news_of_booking = matches!(subject, Subject::Booking(_)) && topic != Topic::Reminder;
-    keys::user::get(store, user)
+    keys::USER
+        .get(store, user)
         .filter(|user| user.is_active() || is_news_of_booking)?
         .email?;
-    let preferences = keys::preferences::get(store, user);
+    let preferences = keys::PREFERENCES.get(store, user).unwrap_or_default();
     (!preferences.silent.contains(&topic)).then_some(Notification {
         email,
         topic,
@@ -343,7 +344,9 @@ pub fn invitee(store: &dyn Store, event: &Event) -> Option<User> {
     let EventKind::Identity(Identity::Invited { user }) = event.kind else {
         return None;
     };
-    keys::user::get(store, user).filter(|user| crate::imports::needs_invitation(store, user))
+    keys::USER
+        .get(store, user)
+        .filter(|user| crate::imports::needs_invitation(store, user))
 }
 
 /// Returns the booking's user if that user should be notified. Each booking of a series has an email of its own, because
@@ -355,7 +358,7 @@ fn of_booking(
     booking: BookingId,
     now: Instant,
 ) -> Option<UserId> {
-    let held = keys::booking::get(store, booking)?;
+    let held = keys::BOOKING.get(store, booking)?;
     // A booking that moves to another space is cancelled in one and booked in the other; its user is notified once.
     if topic == Topic::Cancelled && held.cancelled_at.is_none() {
         return None;

@@ -29,33 +29,29 @@ use crate::{
 /// wrong time.
 pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
     keys::answer::delete_after(store, now);
-    update(store, keys::session::KIND, |session: &mut Session| {
+    update(store, keys::SESSION.kind, |session: &mut Session| {
         if session.rotated_at > now {
             session.expires_at = now;
         }
     });
-    update(store, keys::api_token::KIND, |token: &mut ApiToken| {
+    update(store, keys::API_TOKEN.kind, |token: &mut ApiToken| {
         shift_back(&mut token.created_at, &mut token.expires_at, now);
     });
     let limit_sign_in = |identity: &mut LinkedIdentity| {
         identity.signed_in_at.0 = identity.signed_in_at.0.map(|at| at.min(now));
     };
     update(store, keys::identity_of_user::KIND, limit_sign_in);
-    update(store, keys::invite::KIND, |invite: &mut Invite| {
+    update(store, keys::INVITE.kind, |invite: &mut Invite| {
         shift_back(&mut invite.created_at, &mut invite.expires_at, now);
     });
     let limit_token = |token: &mut OneTimeToken| {
         token.expires_at = token.expires_at.min(now.plus_ms(token.purpose.ttl_ms()));
     };
-    update(store, keys::one_time_token::KIND, limit_token);
-    update(
-        store,
-        keys::failed_email::KIND,
-        |email: &mut FailedEmail| {
-            email.retry_at = email.retry_at.map(|at| at.min(now));
-        },
-    );
-    update(store, keys::webhook::KIND, |hook: &mut Webhook| {
+    update(store, keys::ONE_TIME_TOKEN.kind, limit_token);
+    update(store, keys::FAILED_EMAIL.kind, |email: &mut FailedEmail| {
+        email.retry_at = email.retry_at.map(|at| at.min(now));
+    });
+    update(store, keys::WEBHOOK.kind, |hook: &mut Webhook| {
         let latest = now.plus_ms(crate::webhooks::MAX_OVERLAP_MS);
         hook.old_secret_until = hook.old_secret_until.map(|until| until.min(latest));
         if let Some(failing) = &mut hook.failing {
@@ -90,9 +86,9 @@ fn resume_pending_work(store: &mut dyn StoreMut, now: Instant) {
     for timer in keys::timer::all(store).into_iter().filter(is_late) {
         keys::timer::delete(store, timer);
         keys::timer::put(store, Timer { due: now, ..timer });
-        let mut head = keys::head::get(store);
+        let mut head = keys::HEAD.get_or_default(store);
         head.next_due = keys::timer::first(store).map(|first| first.due);
-        keys::head::put(store, &head);
+        keys::HEAD.put(store, &head);
     }
 }
 

@@ -27,7 +27,7 @@ const DOMAIN_DEPENDENCIES: &[&str] = &["bincode", "blake3", "serde", "smallvec",
 const LAYERED: &[&str] = &["src", "raft/src", "storage/src"];
 
 const FILES_PER_FOLDER_MAX: usize = 25;
-/// One file for each kind of stored key, in one alphabetical list.
+/// The kinds of stored key that are no plain tables, in one alphabetical list.
 const FLAT_FOLDER: &str = "src/booking/keys";
 
 const EVERYWHERE: &[&str] = &["src", "raft/src", "storage/src"];

@@ -9,7 +9,7 @@ use crate::{keys, store::Store};
 /// password is not unproven, because nobody holds it yet.
 #[must_use]
 pub fn is_unproven(store: &dyn Store, user: &User) -> bool {
-    is_unverified_member(user) && keys::credential::get(store, user.id).is_some()
+    is_unverified_member(user) && keys::CREDENTIAL.get(store, user.id).is_some()
 }
 
 /// Whether the account is unproven where the settings require verified addresses. It then sees no private space and no colleague,
@@ -17,7 +17,7 @@ pub fn is_unproven(store: &dyn Store, user: &User) -> bool {
 #[must_use]
 pub fn is_stranger(store: &dyn Store, user: &User) -> bool {
     is_unverified_member(user)
-        && keys::settings::get(store).verify_email
+        && keys::SETTINGS.get_or_default(store).verify_email
         && is_unproven(store, user)
 }
 

@@ -33,7 +33,11 @@ impl Entry<'_> {
 
     /// Takes one step, unless the setting is off.
     pub(super) fn anonymize_some(&mut self) {
-        let Some(days) = keys::settings::get(self.store).anonymize_after_days.0 else {
+        let Some(days) = keys::SETTINGS
+            .get_or_default(self.store)
+            .anonymize_after_days
+            .0
+        else {
             return;
         };
         let progress = keys::anonymization::get(self.store).expect("it is stored with its timer");
@@ -41,7 +45,7 @@ impl Entry<'_> {
             mut done, mut seen, ..
         } = progress;
         let cutoff = self.now().minus_ms(u64::from(days) * DAY_MS);
-        let mut bookings = keys::booking::oldest(self.store, seen, STEP_BOOKINGS);
+        let mut bookings = keys::BOOKING.list(self.store, Some(seen), STEP_BOOKINGS);
         bookings.truncate(
             bookings
                 .iter()
@@ -77,28 +81,26 @@ impl Entry<'_> {
         if booking.is_active() {
             self.remove_from_user(booking);
         }
-        keys::booking_of_user::delete(self.store, booking.user, booking.id);
+        keys::BOOKING_OF_USER.remove(self.store, (booking.user, booking.id));
         booking.user = UserId::NOBODY;
         // The index stays, since it leads to the notice of a bulk cancel.
         booking.version += 1;
-        keys::booking::put(self.store, booking);
+        keys::BOOKING.save(self.store, booking);
 
         // A series and a group name a user too, and go with their last booking.
         if let Some(mut series) = booking
             .series
-            .and_then(|id| keys::series::get(self.store, id))
+            .and_then(|id| keys::SERIES.get(self.store, id))
             && self.are_anonymous(series.bookings())
         {
             series.user = UserId::NOBODY;
-            keys::series::put(self.store, &series);
+            keys::SERIES.save(self.store, &series);
         }
-        if let Some(mut group) = booking
-            .group
-            .and_then(|id| keys::group::get(self.store, id))
+        if let Some(mut group) = booking.group.and_then(|id| keys::GROUP.get(self.store, id))
             && self.are_anonymous(group.bookings())
         {
             group.organiser = UserId::NOBODY;
-            keys::group::put(self.store, &group);
+            keys::GROUP.save(self.store, &group);
         }
     }
 

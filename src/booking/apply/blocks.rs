@@ -28,7 +28,9 @@ impl Entry<'_> {
         cancel_bookings: bool,
     ) -> Result<Outcome, Refusal> {
         self.require_staff_of(space)?;
-        keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE
+            .get(self.store, space)
+            .ok_or(Refusal::NotFound(Kind::Space))?;
         draft.validate().map_err(Refusal::Invalid)?;
         self.check_blockable(space, &draft)?;
         let starts = draft.interval.starts().max(self.now());
@@ -42,7 +44,7 @@ impl Entry<'_> {
             return Err(Refusal::BookingsInTheWay { bookings, more });
         }
         for found in &in_the_way {
-            let booking = keys::booking::get(self.store, found.booking);
+            let booking = keys::BOOKING.get(self.store, found.booking);
             self.cancel(booking.expect("a sheet names bookings that exist"));
         }
         let block = self.block(space, draft, interval);
@@ -55,7 +57,9 @@ impl Entry<'_> {
     /// Checks that the desks belong to the space, and that none has reached its limit of blocks.
     fn check_blockable(&self, space: SpaceId, draft: &BlockDraft) -> Result<(), Refusal> {
         for desk in &draft.desks {
-            let found = keys::desk::get(self.store, *desk).filter(|desk| desk.space == space);
+            let found = keys::DESK
+                .get(self.store, *desk)
+                .filter(|desk| desk.space == space);
             found.ok_or(Refusal::NotFound(Kind::Desk))?;
             let sheet = keys::block_sheet::get(self.store, space, *desk).into_iter();
             let left = sheet.filter(|blocked| blocked.interval.ends() > self.now());
@@ -107,7 +111,7 @@ impl Entry<'_> {
         for desk in &block.desks {
             keys::block_sheet::insert(self.store, space, *desk, blocked, self.stamp.now);
         }
-        keys::block::put(self.store, &block);
+        keys::BLOCK.save(self.store, &block);
         keys::block_by_end::put(self.store, &block);
         self.record(
             space,
@@ -122,9 +126,12 @@ impl Entry<'_> {
 
     pub(super) fn delete_block(&mut self, space: SpaceId, id: BlockId) -> Result<Outcome, Refusal> {
         self.require_staff_of(space)?;
-        keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
-        let block =
-            keys::block::get(self.store, space, id).ok_or(Refusal::NotFound(Kind::Block))?;
+        keys::SPACE
+            .get(self.store, space)
+            .ok_or(Refusal::NotFound(Kind::Space))?;
+        let block = keys::BLOCK
+            .get(self.store, (space, id))
+            .ok_or(Refusal::NotFound(Kind::Block))?;
         self.forget_block(&block);
         for desk in &block.desks {
             self.promotion.freed.push((space, *desk, block.interval));
@@ -146,13 +153,13 @@ impl Entry<'_> {
             keys::block_sheet::remove(self.store, block.space, *desk, block.id);
         }
         keys::block_by_end::delete(self.store, block);
-        keys::block::delete(self.store, block.space, block.id);
+        keys::BLOCK.delete(self.store, (block.space, block.id));
     }
 
     fn sweep_blocks(&mut self, space: SpaceId) {
         let long_ago = self.now().minus_ms(BLOCK_RETENTION_MS);
         for id in keys::block_by_end::ended_before(self.store, space, long_ago, SWEPT_BLOCKS) {
-            let block = keys::block::get(self.store, space, id);
+            let block = keys::BLOCK.get(self.store, (space, id));
             self.forget_block(&block.expect("the order of ends names blocks that are there"));
         }
     }

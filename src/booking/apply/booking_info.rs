@@ -115,7 +115,7 @@ impl Entry<'_> {
             info.reason = Some(reason);
             booking.info = Added(Some(()));
             keys::booking_info::put(self.store, &booking, &info);
-            keys::booking::put(self.store, &booking);
+            keys::BOOKING.save(self.store, &booking);
         }
         Ok(Outcome::Booking(booking))
     }
@@ -134,7 +134,7 @@ impl Entry<'_> {
 
     /// Whether a booking may get a text: its user's account is not erased, and neither is its guest.
     fn keeps_info(&self, booking: &Booking) -> bool {
-        let user = keys::user::get(self.store, booking.user);
+        let user = keys::USER.get(self.store, booking.user);
         let has_guest = || keys::booking_info::get(self.store, booking).guest.is_some();
         user.is_some_and(|user| user.email.is_some()) && (!booking.is_guest() || has_guest())
     }
@@ -158,6 +158,8 @@ impl Entry<'_> {
 
     /// A booking that a key or a timer names.
     pub(super) fn stored_booking(&self, id: BookingId) -> Booking {
-        keys::booking::get(self.store, id).expect("keys and timers name bookings that exist")
+        keys::BOOKING
+            .get(self.store, id)
+            .expect("keys and timers name bookings that exist")
     }
 }

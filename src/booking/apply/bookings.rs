@@ -122,8 +122,8 @@ impl Entry<'_> {
 
     /// Every new booking goes through here.
     pub(super) fn insert_booking(&mut self, booking: &Booking) {
-        keys::booking::put_new(self.store, booking);
-        keys::booking_of_user::put(self.store, booking.user, booking.id);
+        keys::BOOKING.save_new(self.store, booking);
+        keys::BOOKING_OF_USER.insert_new(self.store, (booking.user, booking.id));
         self.occupy(booking);
         self.count(booking);
         self.totals().bookings += 1;
@@ -186,8 +186,9 @@ impl Entry<'_> {
         may_move_to(self.store, self.stamp.format, self.actor, &old, to)?;
         check_version(expected_version, old.version)?;
         if placed_from.is_some_and(|version| version != old.version) {
-            let space =
-                keys::space::get(self.store, old.space).expect("a booked space is never deleted");
+            let space = keys::SPACE
+                .get(self.store, old.space)
+                .expect("a booked space is never deleted");
             let current = space.schedule_revision;
             return Err(Refusal::StaleSchedule { current });
         }
@@ -361,11 +362,11 @@ impl Entry<'_> {
 
     /// Every change of a booking goes through here, which keeps the statistics in step.
     pub(super) fn save_booking(&mut self, booking: &mut Booking) {
-        let old = keys::booking::get(self.store, booking.id);
+        let old = keys::BOOKING.get(self.store, booking.id);
         self.recount(&old.expect("what changes was there before"), booking);
         booking.version += 1;
         booking.index = self.stamp.index;
-        keys::booking::put(self.store, booking);
+        keys::BOOKING.save(self.store, booking);
         self.reschedule_guest_erasure(booking);
     }
 
@@ -386,7 +387,7 @@ impl Entry<'_> {
         rows: &[ImportRow],
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let present = keys::space::get(self.store, space);
+        let present = keys::SPACE.get(self.store, space);
         let current = present
             .ok_or(Refusal::NotFound(Kind::Space))?
             .schedule_revision;

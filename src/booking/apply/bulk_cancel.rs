@@ -22,7 +22,9 @@ impl Entry<'_> {
         bulk_cancel: &BulkCancel,
     ) -> Result<Outcome, Refusal> {
         self.require_staff_of(space)?;
-        keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE
+            .get(self.store, space)
+            .ok_or(Refusal::NotFound(Kind::Space))?;
         bulk_cancel.validate().map_err(Refusal::Invalid)?;
         let desks = self.selected_desks(space, bulk_cancel)?;
         let starts = bulk_cancel.interval.starts().max(self.now());
@@ -30,7 +32,7 @@ impl Entry<'_> {
         let interval = interval.map_err(|_| Refusal::InThePast)?;
         let (found, resume_at) = self.bookings_to_cancel(space, desks.as_ref(), interval);
         for id in &found {
-            let booking = keys::booking::get(self.store, *id);
+            let booking = keys::BOOKING.get(self.store, *id);
             self.cancel(booking.expect("a sheet names bookings that exist"));
         }
         let cancelled = u32::try_from(found.len()).expect("a bounded number");
@@ -50,10 +52,12 @@ impl Entry<'_> {
         bulk_cancel: &BulkCancel,
     ) -> Result<Option<BTreeSet<DeskId>>, Refusal> {
         for desk in &bulk_cancel.desks {
-            let found = keys::desk::get(self.store, *desk).filter(|desk| desk.space == space);
+            let found = keys::DESK
+                .get(self.store, *desk)
+                .filter(|desk| desk.space == space);
             found.ok_or(Refusal::NotFound(Kind::Desk))?;
         }
-        let halls = keys::hall::of_space(self.store, space);
+        let halls = keys::HALL.all_of(self.store, space);
         if let Some(hall) = bulk_cancel.hall
             && halls.iter().all(|known| known.id != hall)
         {
@@ -71,14 +75,18 @@ impl Entry<'_> {
         }
         let candidates: Vec<DeskId> = match bulk_cancel.hall {
             _ if !bulk_cancel.desks.is_empty() => bulk_cancel.desks.iter().copied().collect(),
-            Some(hall) => keys::desk_of_space::of_hall(self.store, space, hall),
-            None => keys::desk_of_space::of_space(self.store, space),
+            Some(hall) => keys::DESK_OF_SPACE.all_of(self.store, (space, hall)),
+            None => keys::DESK_OF_SPACE.all_under(self.store, space),
         };
         let meant = |desk: &Desk| {
             bulk_cancel.hall.is_none_or(|hall| desk.hall == hall)
                 && bulk_cancel.zone.is_none_or(|zone| desk.zone == Some(zone))
         };
-        let read = |id| keys::desk::get(self.store, id).expect("the index of desks names them");
+        let read = |id| {
+            keys::DESK
+                .get(self.store, id)
+                .expect("the index of desks names them")
+        };
         let desks = candidates.into_iter().map(read).filter(meant);
         Ok(Some(desks.map(|desk| desk.id).collect()))
     }

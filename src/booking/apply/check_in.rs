@@ -145,8 +145,10 @@ impl Entry<'_> {
         let Actor::Member(user) = self.actor else {
             return Err(Refusal::BadCommand);
         };
-        let desk = keys::desk::get(self.store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
-        let secret = keys::check_in_secret::get(self.store);
+        let desk = keys::DESK
+            .get(self.store, desk)
+            .ok_or(Refusal::NotFound(Kind::Desk))?;
+        let secret = keys::CHECK_IN_SECRET.get(self.store);
         if secret.map(|secret| DeskCode::of(&secret, desk.id)) != Some(code) {
             return Err(Refusal::WrongDeskCode);
         }
@@ -196,12 +198,14 @@ impl Entry<'_> {
 
     /// Releases a booking whose user has not checked in.
     pub(super) fn release_no_show(&mut self, timer: Timer) {
-        let booking = keys::booking::get(self.store, BookingId::from_number(timer.id));
+        let booking = keys::BOOKING.get(self.store, BookingId::from_number(timer.id));
         let mut booking = booking.expect("a timer names a booking that exists");
-        let desk =
-            keys::desk::get(self.store, booking.desk).expect("a booked desk is never deleted");
-        let space =
-            keys::space::get(self.store, booking.space).expect("a booked space is never deleted");
+        let desk = keys::DESK
+            .get(self.store, booking.desk)
+            .expect("a booked desk is never deleted");
+        let space = keys::SPACE
+            .get(self.store, booking.space)
+            .expect("a booked space is never deleted");
         let rules = keys::zone_rules::limits_of_desk(self.store, &space, &desk);
         if rules.check_in.is_none() {
             return;

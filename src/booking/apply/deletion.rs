@@ -51,11 +51,11 @@ impl Entry<'_> {
         records: &mut usize,
         progress: &mut Progress,
     ) -> bool {
-        let halls = keys::hall::of_space(self.store, space.id);
+        let halls = keys::HALL.all_of(self.store, space.id);
         if !halls.iter().all(|hall| self.delete_hall(hall, records)) {
             return false;
         }
-        let blocks = keys::block::of_space(self.store, space.id, None, MAX_BLOCKS);
+        let blocks = keys::BLOCK.list_of(self.store, space.id, None, MAX_BLOCKS);
         for block in &blocks {
             self.forget_block(block);
         }
@@ -63,8 +63,8 @@ impl Entry<'_> {
             return false;
         }
         keys::pending_work::delete_stale(self.store, space.id);
-        keys::space_by_slug::delete(self.store, &space.details.slug);
-        keys::space::delete(self.store, space.id);
+        keys::SPACE_BY_SLUG.delete(self.store, &space.details.slug);
+        keys::SPACE.delete(self.store, space.id);
         self.totals().spaces -= 1;
         self.record(space.id, EventKind::SpaceChanged);
         true
@@ -72,7 +72,7 @@ impl Entry<'_> {
 
     /// Makes the front desk of a space ordinary members. Returns whether all accounts have been looked through.
     fn dismiss_front_desk(&mut self, space: &Space, progress: &mut Progress) -> bool {
-        let users = keys::user::list(self.store, progress.user, MAX_ACCOUNTS);
+        let users = keys::USER.list(self.store, progress.user, MAX_ACCOUNTS);
         let is_last = users.len() < MAX_ACCOUNTS;
         for mut user in users {
             progress.user = Some(user.id);
@@ -102,8 +102,8 @@ impl Entry<'_> {
         for zone in &hall.zones {
             keys::zone_rules::set(self.store, hall.space, zone.id, &ZoneRules::default());
         }
-        keys::hall_by_id::delete(self.store, hall.id);
-        keys::hall::delete(self.store, hall);
+        keys::HALL_BY_ID.delete(self.store, hall.id);
+        keys::HALL.delete(self.store, (hall.space, hall.id));
         self.totals().halls -= 1;
         true
     }
@@ -117,19 +117,19 @@ impl Entry<'_> {
             if block.desks.is_empty() {
                 self.forget_block(&block);
             } else {
-                keys::block::put(self.store, &block);
+                keys::BLOCK.save(self.store, &block);
             }
         }
         if let Some(user) = desk.owner() {
-            keys::desk_of_owner::delete(self.store, user, desk.id);
+            keys::DESK_OF_OWNER.remove(self.store, (user, desk.id));
             self.note(Identity::DeskUnassigned {
                 user,
                 desk: desk.id,
             });
         }
         keys::block_sheet::delete(self.store, desk.space, desk.id);
-        keys::desk_of_space::delete(self.store, desk.space, desk.hall, desk.id);
-        keys::desk::delete(self.store, desk.id);
+        keys::DESK_OF_SPACE.remove(self.store, ((desk.space, desk.hall), desk.id));
+        keys::DESK.delete(self.store, desk.id);
         self.totals().desks -= 1;
         records
     }

@@ -18,14 +18,14 @@ impl Entry<'_> {
             return Err(Refusal::BadCommand);
         };
         self.account(user)?;
-        check_unknown(keys::feed_by_token::get(self.store, token_hash).is_some())?;
+        check_unknown(keys::FEED_BY_TOKEN.get(self.store, token_hash).is_some())?;
         self.forget_feed(user);
         let feed = Feed {
             token_hash,
             created_at: self.now(),
         };
-        keys::feed::put(self.store, user, &feed);
-        keys::feed_by_token::put(self.store, token_hash, user);
+        keys::FEED.put(self.store, user, &feed);
+        keys::FEED_BY_TOKEN.put(self.store, token_hash, &user);
         self.record(None, EventKind::FeedOpened { user });
         Ok(Outcome::Feed(feed))
     }
@@ -46,10 +46,10 @@ impl Entry<'_> {
 
     /// Removes a user's feed; says whether there was one.
     pub(super) fn forget_feed(&mut self, user: UserId) -> bool {
-        let feed = keys::feed::get(self.store, user);
+        let feed = keys::FEED.get(self.store, user);
         if let Some(feed) = feed {
-            keys::feed_by_token::delete(self.store, feed.token_hash);
-            keys::feed::delete(self.store, user);
+            keys::FEED_BY_TOKEN.delete(self.store, feed.token_hash);
+            keys::FEED.delete(self.store, user);
         }
         feed.is_some()
     }

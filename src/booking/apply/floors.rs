@@ -31,7 +31,7 @@ impl Entry<'_> {
         let old = match id {
             None => None,
             Some(id) => {
-                let old = keys::hall::get(self.store, space, id);
+                let old = keys::HALL.get(self.store, (space, id));
                 Some(old.ok_or(Refusal::NotFound(Kind::Hall))?)
             }
         };
@@ -43,7 +43,7 @@ impl Entry<'_> {
         }
         self.check_floor(old.as_ref(), &floor)?;
         self.check_name(space, old.as_ref(), &floor.hall)?;
-        if old.is_none() && keys::hall::of_space(self.store, space).len() >= MAX_HALLS_PER_SPACE {
+        if old.is_none() && keys::HALL.all_of(self.store, space).len() >= MAX_HALLS_PER_SPACE {
             return Err(full(MAX_HALLS_PER_SPACE));
         }
         let id = id.unwrap_or_else(|| self.make_hall(space));
@@ -67,7 +67,7 @@ impl Entry<'_> {
         let has_new_rules = self.schedule_revision(space)? != revision;
         if moved || has_new_rules || old.as_ref() != Some(&hall) {
             hall.version += 1;
-            keys::hall::put(self.store, &hall);
+            keys::HALL.save(self.store, &hall);
             self.record(space, EventKind::HallChanged { hall: id });
         }
         Ok(Outcome::Hall {
@@ -78,14 +78,16 @@ impl Entry<'_> {
     }
 
     fn schedule_revision(&self, space: SpaceId) -> Result<u32, Refusal> {
-        let space = keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        let space = keys::SPACE
+            .get(self.store, space)
+            .ok_or(Refusal::NotFound(Kind::Space))?;
         Ok(space.schedule_revision)
     }
 
     /// Writes the desks that differ from the stored ones, and returns whether any did.
     fn put_floor_desks(&mut self, hall: &Hall, drafts: Vec<DeskDraft>) -> bool {
         let is_as_drafted = |draft: &DeskDraft| {
-            let desk = draft.id.and_then(|id| keys::desk::get(self.store, id));
+            let desk = draft.id.and_then(|id| keys::DESK.get(self.store, id));
             desk.is_some_and(|desk| desk.is_as_drafted(draft))
         };
         let changed: Vec<DeskDraft> = drafts

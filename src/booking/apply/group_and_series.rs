@@ -72,7 +72,7 @@ impl Entry<'_> {
             created_at: self.now(),
             size: size_of(&bookings),
         };
-        keys::group::put(self.store, &group);
+        keys::GROUP.save(self.store, &group);
         Ok(Outcome::Group { group, bookings })
     }
 
@@ -105,8 +105,8 @@ impl Entry<'_> {
         let Some(email) = &seat.guest else {
             return Ok(organiser);
         };
-        let known = keys::user_by_email::get(self.store, email);
-        let known = known.and_then(|id| keys::user::get(self.store, id));
+        let known = keys::USER_BY_EMAIL.get(self.store, email);
+        let known = known.and_then(|id| keys::USER.get(self.store, id));
         let guest = known.filter(User::is_active);
         let guest = guest.ok_or(Refusal::NotFound(Kind::User))?;
         // A member vouches for nobody: where addresses must be verified, a guest's must be, too.
@@ -117,7 +117,7 @@ impl Entry<'_> {
         }
         if !is_vouched_for
             && guest.email_verified_at.is_none()
-            && keys::settings::get(self.store).verify_email
+            && keys::SETTINGS.get_or_default(self.store).verify_email
         {
             return Err(Refusal::EmailUnverified);
         }
@@ -140,7 +140,9 @@ impl Entry<'_> {
             .first()
             .filter(|_| occurrences.len() <= MAX_OCCURRENCES && in_order(occurrences));
         let space = first.ok_or(Refusal::Invalid(Invalid::Occurrences))?.space;
-        keys::desk::get(self.store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+        keys::DESK
+            .get(self.store, desk)
+            .ok_or(Refusal::NotFound(Kind::Desk))?;
         let parts = occurrences.iter().map(|placement| Part {
             user: Ok(user),
             desk,
@@ -164,7 +166,7 @@ impl Entry<'_> {
             created_at: self.now(),
             size: size_of(&bookings),
         };
-        keys::series::put(self.store, &series);
+        keys::SERIES.save(self.store, &series);
         Ok(Outcome::Series { series, bookings })
     }
 
@@ -299,7 +301,8 @@ impl Entry<'_> {
 
     pub(super) fn cancel_group(&mut self, id: GroupId) -> Result<Outcome, Refusal> {
         let authority = self.authority()?;
-        let group = keys::group::get(self.store, id)
+        let group = keys::GROUP
+            .get(self.store, id)
             .filter(|group| authority.covers(group.organiser) || authority.manages(group.space))
             .ok_or(Refusal::NotFound(Kind::Group))?;
         let owner = group.organiser;
@@ -313,7 +316,8 @@ impl Entry<'_> {
         from: Option<Instant>,
     ) -> Result<Outcome, Refusal> {
         let authority = self.authority()?;
-        let series = keys::series::get(self.store, id)
+        let series = keys::SERIES
+            .get(self.store, id)
             .filter(|series| authority.covers(series.user) || authority.manages(series.space))
             .ok_or(Refusal::NotFound(Kind::Series))?;
         let from = from.unwrap_or(Instant::EPOCH);
@@ -336,7 +340,7 @@ impl Entry<'_> {
         let (mut given_up, mut kept) = (0, None);
         let mut bookings = Vec::new();
         for id in ids {
-            let booking = keys::booking::get(self.store, id);
+            let booking = keys::BOOKING.get(self.store, id);
             let booking = booking.expect("a group and a series have bookings that exist");
             let is_meant = booking.cancelled_at.is_none()
                 && booking.interval.starts() >= from

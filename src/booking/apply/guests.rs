@@ -70,8 +70,9 @@ impl Entry<'_> {
             return true;
         }
         let (host, today) = (booking.user, self.now().day());
-        let is_verified =
-            keys::user::get(self.store, host).is_some_and(|user| user.email_verified_at.is_some());
+        let is_verified = keys::USER
+            .get(self.store, host)
+            .is_some_and(|user| user.email_verified_at.is_some());
         let sent = keys::guest_emails::get(self.store, host, today);
         let may = (is_verified || !needs_verified_host) && sent < MAX_GUEST_EMAILS_PER_DAY;
         if may {
@@ -120,7 +121,9 @@ impl Entry<'_> {
     /// Erases the guest, with the booking's title and reason, which may name them; or looks again later.
     pub(super) fn expire_guest(&mut self, timer: Timer) {
         let mut booking = self.stored_booking(BookingId::from_number(timer.id));
-        let days = keys::settings::get(self.store).guest_retention_days();
+        let days = keys::SETTINGS
+            .get_or_default(self.store)
+            .guest_retention_days();
         let expires = over_at(&booking).plus_ms(u64::from(days) * DAY_MS);
         if expires > self.now() {
             return self.set_guest_timer(&booking, expires.min(self.now().plus_ms(DAY_MS)));
@@ -128,7 +131,7 @@ impl Entry<'_> {
         self.erase_booking_info(&booking);
         // The index stays, since it leads to the notice of a bulk cancel.
         booking.version += 1;
-        keys::booking::put(self.store, &booking);
+        keys::BOOKING.save(self.store, &booking);
     }
 }
 

@@ -31,7 +31,7 @@ impl Entry<'_> {
         let old = match id {
             None => None,
             Some(id) => {
-                let old = keys::space::get(self.store, id);
+                let old = keys::SPACE.get(self.store, id);
                 Some(old.ok_or(Refusal::NotFound(Kind::Space))?)
             }
         };
@@ -40,7 +40,7 @@ impl Entry<'_> {
             old.as_ref().map_or(0, |old| old.schedule_revision),
         )?;
         details.validate().map_err(Refusal::Invalid)?;
-        let owner = keys::space_by_slug::get(self.store, &details.slug);
+        let owner = keys::SPACE_BY_SLUG.get(self.store, &details.slug);
         if owner.is_some_and(|owner| Some(owner) != id) {
             return Err(Refusal::SlugTaken);
         }
@@ -56,7 +56,7 @@ impl Entry<'_> {
         }
         let id = SpaceId::assigned(self.stamp.index, self.ordinal());
         self.totals().spaces += 1;
-        keys::space_by_slug::put(self.store, &details.slug, id);
+        keys::SPACE_BY_SLUG.put(self.store, &details.slug, &id);
         let space = Space {
             id,
             details,
@@ -75,8 +75,8 @@ impl Entry<'_> {
             };
         }
         if space.details.slug != details.slug {
-            keys::space_by_slug::delete(self.store, &space.details.slug);
-            keys::space_by_slug::put(self.store, &details.slug, space.id);
+            keys::SPACE_BY_SLUG.delete(self.store, &space.details.slug);
+            keys::SPACE_BY_SLUG.put(self.store, &details.slug, &space.id);
         }
         let has_new_time_zone = space.details.time_zone != details.time_zone;
         space.details = details;
@@ -88,7 +88,7 @@ impl Entry<'_> {
     }
 
     pub(super) fn save_space(&mut self, space: &Space) -> Outcome {
-        keys::space::put(self.store, space);
+        keys::SPACE.save(self.store, space);
         self.outdate_list(space.id);
         self.record(space.id, EventKind::SpaceChanged);
         Outcome::Space {
@@ -105,11 +105,13 @@ impl Entry<'_> {
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        keys::SPACE
+            .get(self.store, space)
+            .ok_or(Refusal::NotFound(Kind::Space))?;
         let old = match id {
             None => None,
             Some(id) => {
-                let old = keys::hall::get(self.store, space, id);
+                let old = keys::HALL.get(self.store, (space, id));
                 Some(old.ok_or(Refusal::NotFound(Kind::Hall))?)
             }
         };
@@ -118,7 +120,7 @@ impl Entry<'_> {
         draft.validate().map_err(Refusal::Invalid)?;
         self.check_zones(old.as_ref(), &draft)?;
         self.check_name(space, old.as_ref(), &draft)?;
-        if old.is_none() && keys::hall::of_space(self.store, space).len() >= MAX_HALLS_PER_SPACE {
+        if old.is_none() && keys::HALL.all_of(self.store, space).len() >= MAX_HALLS_PER_SPACE {
             return Err(full(MAX_HALLS_PER_SPACE));
         }
         let id = id.unwrap_or_else(|| self.make_hall(space));
@@ -136,7 +138,7 @@ impl Entry<'_> {
             archived: Added(None),
             image,
         };
-        keys::hall::put(self.store, &hall);
+        keys::HALL.save(self.store, &hall);
         self.record(space, EventKind::HallChanged { hall: id });
         let zones = hall.zones.iter().map(|zone| zone.id).collect();
         Ok(Outcome::Hall {
@@ -158,7 +160,7 @@ impl Entry<'_> {
             return Err(Refusal::Archived(Kind::Hall));
         }
         let is_kept = old.is_some_and(|old| old.name == draft.name);
-        let mut halls = keys::hall::of_space(self.store, space).into_iter();
+        let mut halls = keys::HALL.all_of(self.store, space).into_iter();
         match halls.find(|hall| !is_kept && hall.name == draft.name) {
             Some(hall) if hall.is_archived() => Err(Refusal::Archived(Kind::Hall)),
             Some(_) => Err(Refusal::NameTaken),
@@ -177,15 +179,15 @@ impl Entry<'_> {
         if seen.0.is_none_or(is_current) {
             return Ok(());
         }
-        let space = space.or_else(|| keys::hall_by_id::get(self.store, hall?));
-        let space = space.and_then(|space| keys::space::get(self.store, space));
+        let space = space.or_else(|| keys::HALL_BY_ID.get(self.store, hall?));
+        let space = space.and_then(|space| keys::SPACE.get(self.store, space));
         let current = space.map_or(0, |space| space.schedule_revision);
         Err(Refusal::StaleSchedule { current })
     }
 
     pub(super) fn make_hall(&mut self, space: SpaceId) -> HallId {
         let id = HallId::assigned(self.stamp.index, self.ordinal());
-        keys::hall_by_id::put(self.store, id, space);
+        keys::HALL_BY_ID.put(self.store, id, &space);
         self.totals().halls += 1;
         id
     }
@@ -223,7 +225,9 @@ impl Entry<'_> {
 
     /// Raises the schedule revision, which makes earlier placements stale.
     pub(super) fn raise_schedule(&mut self, space: SpaceId) {
-        let mut space = keys::space::get(self.store, space).expect("a hall's space exists");
+        let mut space = keys::SPACE
+            .get(self.store, space)
+            .expect("a hall's space exists");
         space.schedule_revision += 1;
         self.save_space(&space);
     }
@@ -255,8 +259,12 @@ impl Entry<'_> {
     }
 
     pub(super) fn desks(&self, hall: &Hall) -> impl Iterator<Item = Desk> {
-        let ids = keys::desk_of_space::of_hall(self.store, hall.space, hall.id);
-        let read = |id| keys::desk::get(self.store, id).expect("the index of desks names them");
+        let ids = keys::DESK_OF_SPACE.all_of(self.store, (hall.space, hall.id));
+        let read = |id| {
+            keys::DESK
+                .get(self.store, id)
+                .expect("the index of desks names them")
+        };
         ids.into_iter().map(read)
     }
 
@@ -266,8 +274,9 @@ impl Entry<'_> {
         drafts: Vec<DeskDraft>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let hall = keys::hall_by_id::get(self.store, hall)
-            .and_then(|space| keys::hall::get(self.store, space, hall))
+        let hall = keys::HALL_BY_ID
+            .get(self.store, hall)
+            .and_then(|space| keys::HALL.get(self.store, (space, hall)))
             .ok_or(Refusal::NotFound(Kind::Hall))?;
         self.check_not_archived(&hall, drafts.iter().map(|it| (it.id, &it.label)))?;
         self.check_desks(&hall, &drafts)?;
@@ -316,7 +325,7 @@ impl Entry<'_> {
 
     /// Whether a desk comes under other rules, because it goes to another zone.
     pub(super) fn changes_rules(&self, hall: &Hall, draft: &DeskDraft) -> bool {
-        let desk = draft.id.and_then(|id| keys::desk::get(self.store, id));
+        let desk = draft.id.and_then(|id| keys::DESK.get(self.store, id));
         let rules = |zone: Option<ZoneId>| {
             zone.and_then(|zone| keys::zone_rules::get(self.store, hall.space, zone))
         };
@@ -325,7 +334,7 @@ impl Entry<'_> {
 
     pub(super) fn put_desk(&mut self, hall: &Hall, draft: DeskDraft) -> DeskId {
         let id = draft.id.unwrap_or_else(|| self.make_desk(hall));
-        let old = keys::desk::get(self.store, id);
+        let old = keys::DESK.get(self.store, id);
         let (kind, capacity, size) = draft.spec.applied_to(old.as_ref());
         let desk = Desk {
             id,
@@ -350,14 +359,16 @@ impl Entry<'_> {
 
     fn make_desk(&mut self, hall: &Hall) -> DeskId {
         let id = DeskId::assigned(self.stamp.index, self.ordinal());
-        keys::desk_of_space::put(self.store, hall.space, hall.id, id);
+        keys::DESK_OF_SPACE.insert(self.store, ((hall.space, hall.id), id));
         self.totals().desks += 1;
         id
     }
 
     pub(super) fn set_desk_active(&mut self, id: DeskId, active: bool) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let mut desk = keys::desk::get(self.store, id).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let mut desk = keys::DESK
+            .get(self.store, id)
+            .ok_or(Refusal::NotFound(Kind::Desk))?;
         if desk.is_archived() {
             return Err(Refusal::Archived(Kind::Desk));
         }
@@ -366,7 +377,7 @@ impl Entry<'_> {
             desk.active = active;
             desk.version += 1;
             self.save_desk(&desk, Some(&old));
-            let hall = keys::hall::get(self.store, desk.space, desk.hall);
+            let hall = keys::HALL.get(self.store, (desk.space, desk.hall));
             self.raise_hall(hall.expect("a desk's hall exists"));
         }
         Ok(Outcome::Desks(vec![id]))
@@ -375,11 +386,11 @@ impl Entry<'_> {
     /// Raises the hall's version after a change of a desk, so that an editor with the old version must reload.
     pub(super) fn raise_hall(&mut self, mut hall: Hall) {
         hall.version += 1;
-        keys::hall::put(self.store, &hall);
+        keys::HALL.save(self.store, &hall);
     }
 
     fn save_desk(&mut self, desk: &Desk, old: Option<&Desk>) {
-        keys::desk::put(self.store, desk);
+        keys::DESK.save(self.store, desk);
         // A desk's position and label do not matter to the waitlist.
         let for_the_waiting = |desk: &Desk| (desk.zone, desk.kind, desk.features.clone());
         let news =

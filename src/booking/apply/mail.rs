@@ -39,18 +39,18 @@ impl Entry<'_> {
         if to < from || to > bound || failed.len() > MAX_REPORTED || !failed.iter().all(within) {
             return Err(Refusal::BadCommand);
         }
-        let mut outbox = keys::mail_outbox::get(self.store);
+        let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
         if outbox.cursor != from {
             return Ok(Outcome::Cursor(outbox.cursor));
         }
         outbox.cursor = to;
         for attempt in failed {
-            if keys::failed_email::get(self.store, attempt.email).is_none() {
+            if keys::FAILED_EMAIL.get(self.store, attempt.email).is_none() {
                 self.record_attempt(&mut outbox, attempt, 0);
             }
         }
         self.prune_dead_emails(&mut outbox);
-        keys::mail_outbox::put(self.store, &outbox);
+        keys::MAIL_OUTBOX.put(self.store, &outbox);
         Ok(Outcome::Cursor(to))
     }
 
@@ -59,51 +59,51 @@ impl Entry<'_> {
         if emails.len() > MAX_REPORTED {
             return Err(Refusal::BadCommand);
         }
-        let mut outbox = keys::mail_outbox::get(self.store);
+        let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
         for attempt in emails {
-            if let Some(email) = keys::failed_email::get(self.store, attempt.email) {
+            if let Some(email) = keys::FAILED_EMAIL.get(self.store, attempt.email) {
                 self.forget_failed(&mut outbox, &email);
                 self.record_attempt(&mut outbox, attempt, email.attempts);
             }
         }
         self.prune_dead_emails(&mut outbox);
-        keys::mail_outbox::put(self.store, &outbox);
+        keys::MAIL_OUTBOX.put(self.store, &outbox);
         Ok(Outcome::Done)
     }
 
     fn report_outage(&mut self, reason: Option<OutageReason>) -> Result<Outcome, Refusal> {
         self.require_system()?;
-        let mut outbox = keys::mail_outbox::get(self.store);
+        let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
         let since = outbox.outage.0.map_or(self.now(), |outage| outage.since);
         outbox.outage.0 = reason.map(|reason| Outage { since, reason });
-        keys::mail_outbox::put(self.store, &outbox);
+        keys::MAIL_OUTBOX.put(self.store, &outbox);
         Ok(Outcome::Done)
     }
 
     fn retry_email(&mut self, email: EmailId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let mut failed = self.failed_email(email)?;
-        let mut outbox = keys::mail_outbox::get(self.store);
+        let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
         self.forget_failed(&mut outbox, &failed);
         failed.attempts = 0;
         failed.retry_at = Some(self.now());
         outbox.waiting += 1;
-        keys::failed_email::put(self.store, &failed);
-        keys::mail_outbox::put(self.store, &outbox);
+        keys::FAILED_EMAIL.save(self.store, &failed);
+        keys::MAIL_OUTBOX.put(self.store, &outbox);
         Ok(Outcome::Done)
     }
 
     fn drop_email(&mut self, email: EmailId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let failed = self.failed_email(email)?;
-        let mut outbox = keys::mail_outbox::get(self.store);
+        let mut outbox = keys::MAIL_OUTBOX.get_or_default(self.store);
         self.forget_failed(&mut outbox, &failed);
-        keys::mail_outbox::put(self.store, &outbox);
+        keys::MAIL_OUTBOX.put(self.store, &outbox);
         Ok(Outcome::Done)
     }
 
     fn failed_email(&self, email: EmailId) -> Result<FailedEmail, Refusal> {
-        let failed = keys::failed_email::get(self.store, email);
+        let failed = keys::FAILED_EMAIL.get(self.store, email);
         failed.ok_or(Refusal::NotFound(Kind::Email))
     }
 
@@ -116,9 +116,9 @@ impl Entry<'_> {
         if !preferences.are_valid() {
             return Err(Refusal::Invalid(Invalid::ReminderMinutes));
         }
-        let before = keys::preferences::get(self.store, user);
+        let before = keys::PREFERENCES.get(self.store, user).unwrap_or_default();
         self.reset_reminders(user, before.reminder_minutes, preferences.reminder_minutes);
-        keys::preferences::put(self.store, user, preferences);
+        keys::PREFERENCES.put_unless_default(self.store, user, preferences);
         Ok(Outcome::Done)
     }
 
@@ -139,12 +139,12 @@ impl Entry<'_> {
             retry_at: again.then(|| self.now().plus_ms(retry_in_ms)),
             trouble,
         };
-        keys::failed_email::put(self.store, &email);
+        keys::FAILED_EMAIL.save(self.store, &email);
         *count(outbox, &email) += 1;
     }
 
     fn forget_failed(&mut self, outbox: &mut MailOutbox, email: &FailedEmail) {
-        keys::failed_email::delete(self.store, email.email);
+        keys::FAILED_EMAIL.delete(self.store, email.email);
         *count(outbox, email) -= 1;
     }
 
@@ -154,7 +154,7 @@ impl Entry<'_> {
         if outbox.dead <= limit {
             return;
         }
-        let all = keys::failed_email::list(self.store, None, usize::MAX);
+        let all = keys::FAILED_EMAIL.list(self.store, None, usize::MAX);
         let dead = all.iter().filter(|email| email.retry_at.is_none());
         let too_many = outbox.dead - limit;
         if format::has_large_outbox(self.stamp.format) {

@@ -80,7 +80,7 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
     if stamp.index.is_multiple_of(SWEEP_EVERY_ENTRIES) {
         keys::answer::sweep(store, stamp.now, SWEPT_ANSWERS);
     }
-    let head = keys::head::get(store);
+    let head = keys::HEAD.get_or_default(store);
     let mut entry = Entry {
         store,
         stamp,
@@ -103,7 +103,7 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
         },
     };
     if entry.head != head {
-        keys::head::put(entry.store, &entry.head);
+        keys::HEAD.put(entry.store, &entry.head);
     }
     reply.encode()
 }

@@ -27,7 +27,10 @@ const MAX_RESET: usize = 500;
 impl Entry<'_> {
     /// Sets the reminder of a booking, if there is time left and the user wants one.
     pub(super) fn schedule_reminder(&mut self, booking: &Booking) {
-        let minutes = keys::preferences::get(self.store, booking.user).reminder_minutes;
+        let minutes = keys::PREFERENCES
+            .get(self.store, booking.user)
+            .unwrap_or_default()
+            .reminder_minutes;
         if let Some(timer) = reminder(booking, minutes)
             && timer.due > self.now()
         {
@@ -36,7 +39,10 @@ impl Entry<'_> {
     }
 
     pub(super) fn cancel_reminder(&mut self, booking: &Booking) {
-        let minutes = keys::preferences::get(self.store, booking.user).reminder_minutes;
+        let minutes = keys::PREFERENCES
+            .get(self.store, booking.user)
+            .unwrap_or_default()
+            .reminder_minutes;
         if let Some(timer) = reminder(booking, minutes) {
             self.disarm(timer);
         }
@@ -48,7 +54,7 @@ impl Entry<'_> {
             return;
         }
         for id in self.upcoming(user, MAX_RESET) {
-            let booking = keys::booking::get(self.store, id);
+            let booking = keys::BOOKING.get(self.store, id);
             let booking = booking.expect("a sheet names bookings that exist");
             if let Some(timer) = reminder(&booking, before) {
                 self.disarm(timer);
@@ -63,9 +69,12 @@ impl Entry<'_> {
 
     /// Handles a reminder timer.
     pub(super) fn remind(&mut self, timer: Timer) {
-        let booking = keys::booking::get(self.store, BookingId::from_number(timer.id));
+        let booking = keys::BOOKING.get(self.store, BookingId::from_number(timer.id));
         let booking = booking.expect("a timer names a booking that exists");
-        let minutes = keys::preferences::get(self.store, booking.user).reminder_minutes;
+        let minutes = keys::PREFERENCES
+            .get(self.store, booking.user)
+            .unwrap_or_default()
+            .reminder_minutes;
         let is_meant = reminder(&booking, minutes) == Some(timer);
         let is_theirs = booking.cancelled_at.is_none()
             && booking.released_at.is_none()

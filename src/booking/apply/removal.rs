@@ -161,7 +161,8 @@ impl Entry<'_> {
     fn record_of(&self, target: Target) -> Result<Record, Refusal> {
         let (record, kind) = match target {
             Target::Space(id) => (
-                keys::space::get(self.store, id)
+                keys::SPACE
+                    .get(self.store, id)
                     .map(Box::new)
                     .map(Record::Space),
                 Kind::Space,
@@ -170,24 +171,23 @@ impl Entry<'_> {
                 crate::query::hall(self.store, id).map(Record::Hall),
                 Kind::Hall,
             ),
-            Target::Desk(id) => (
-                keys::desk::get(self.store, id).map(Record::Desk),
-                Kind::Desk,
-            ),
+            Target::Desk(id) => (keys::DESK.get(self.store, id).map(Record::Desk), Kind::Desk),
         };
         record.ok_or(Refusal::NotFound(kind))
     }
 
     pub(super) fn hall_of_desk(&self, desk: &Desk) -> Hall {
-        keys::hall::get(self.store, desk.space, desk.hall).expect("a desk's hall exists")
+        keys::HALL
+            .get(self.store, (desk.space, desk.hall))
+            .expect("a desk's hall exists")
     }
 
     fn scope(&self, record: &Record) -> Scope {
         let desks = match record {
             Record::Space(_) => None,
-            Record::Hall(hall) => Some(BTreeSet::from_iter(keys::desk_of_space::of_hall(
-                self.store, hall.space, hall.id,
-            ))),
+            Record::Hall(hall) => Some(BTreeSet::from_iter(
+                keys::DESK_OF_SPACE.all_of(self.store, (hall.space, hall.id)),
+            )),
             Record::Desk(desk) => Some(BTreeSet::from([desk.id])),
         };
         Scope {
@@ -242,7 +242,7 @@ impl Entry<'_> {
     fn mark_desk(&mut self, mut desk: Desk, archived: Option<Archived>) {
         desk.archived = Added(archived);
         desk.version += 1;
-        keys::desk::put(self.store, &desk);
+        keys::DESK.save(self.store, &desk);
     }
 
     fn check_no_bookings_ahead(&self, scope: &Scope) -> Result<(), Refusal> {
@@ -272,7 +272,7 @@ impl Entry<'_> {
             self.find_bookings(scope, from, MAX_BULK_CANCEL_BOOKINGS, has_not_started);
         let ids: Vec<_> = found.iter().map(|found| found.booking).collect();
         for id in &ids {
-            let booking = keys::booking::get(self.store, *id);
+            let booking = keys::BOOKING.get(self.store, *id);
             self.cancel(booking.expect("a sheet names bookings that exist"));
         }
         if let Some(notice) = removal.notice.as_ref().filter(|_| !ids.is_empty()) {
@@ -324,7 +324,7 @@ impl Entry<'_> {
             Target::Desk(desk) => listed.wanted.desk == Some(desk),
         });
         for (id, _) in list.iter().take(MAX_ENDED_WAITS) {
-            let wait = keys::wait::get(self.store, *id);
+            let wait = keys::WAIT.get(self.store, *id);
             self.end(
                 &wait.expect("a list names entries that exist"),
                 EndOfWait::NoPlace,
@@ -337,10 +337,12 @@ impl Entry<'_> {
     fn was_ever_booked(&self, scope: &Scope) -> bool {
         let Scope { space, desks } = scope;
         let was_left = match desks {
-            None => keys::former_desk::any_of_space(self.store, *space),
+            None => !keys::FORMER_DESK
+                .newest_of(self.store, *space, None, 1)
+                .is_empty(),
             Some(desks) => desks
                 .iter()
-                .any(|desk| keys::former_desk::contains(self.store, *space, *desk)),
+                .any(|desk| keys::FORMER_DESK.contains(self.store, (*space, *desk))),
         };
         let mut steps = keys::desk_scan::months(self.store, *space, desks.as_ref()).enumerate();
         was_left || steps.any(|(seeks, step)| step.desk.is_some() || seeks >= MAX_SEEKS)

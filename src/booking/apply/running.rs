@@ -35,7 +35,9 @@ impl Entry<'_> {
         }
         if ends_at <= self.now() {
             // The next slot has begun since the proposer looked.
-            let space = keys::space::get(self.store, old.space).expect("a booking has its space");
+            let space = keys::SPACE
+                .get(self.store, old.space)
+                .expect("a booking has its space");
             let current = space.schedule_revision;
             return Err(Refusal::StaleSchedule { current });
         }

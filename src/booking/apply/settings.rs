@@ -48,7 +48,7 @@ impl Entry<'_> {
         };
         if new != old {
             new.version += 1;
-            keys::settings::put(self.store, &new);
+            keys::SETTINGS.put(self.store, &new);
             self.note(Identity::SettingsChanged {
                 version: new.version,
             });
@@ -92,7 +92,7 @@ impl Entry<'_> {
     pub(super) fn keep_defaults_of_new_cluster(&mut self) {
         if format::has_defaults_of_new_clusters(self.stamp.format) && self.head.totals.users == 0 {
             let settings = query::settings_in_force(self.store, self.stamp.format);
-            keys::settings::put(self.store, &settings);
+            keys::SETTINGS.put(self.store, &settings);
         }
     }
 }

@@ -25,7 +25,7 @@ impl Entry<'_> {
     /// Counts a booking as it is now instead of as it was.
     pub(super) fn recount(&mut self, old: &Booking, new: &Booking) {
         if old.desk != new.desk && format::remembers_former_desks(self.stamp.format) {
-            keys::former_desk::put(self.store, old.space, old.desk);
+            keys::FORMER_DESK.insert(self.store, (old.space, old.desk));
         }
         let (less, more) = (Counts::of(old), Counts::of(new));
         if less == more && place(old) == place(new) {
@@ -71,7 +71,7 @@ impl Entry<'_> {
         }
         for (id, starts, local) in step.starts.iter().copied() {
             // A booking that has moved since was placed by the new time zone.
-            let old = keys::booking::get(self.store, id);
+            let old = keys::BOOKING.get(self.store, id);
             if let Some(old) = old.filter(|it| it.space == space && it.interval.starts() == starts)
             {
                 // Nothing that clients see of the booking changes, so it keeps its version.
@@ -80,7 +80,7 @@ impl Entry<'_> {
                     ..old.clone()
                 };
                 self.recount(&old, &new);
-                keys::booking::put(self.store, &new);
+                keys::BOOKING.save(self.store, &new);
             }
         }
         match step.reached {

@@ -29,7 +29,9 @@ impl Entry<'_> {
             return Ok(Outcome::Booking(old));
         }
         if placed_from != old.version {
-            let space = keys::space::get(self.store, old.space).expect("a booking has its space");
+            let space = keys::SPACE
+                .get(self.store, old.space)
+                .expect("a booking has its space");
             let current = space.schedule_revision;
             return Err(Refusal::StaleSchedule { current });
         }

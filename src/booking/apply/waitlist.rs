@@ -72,7 +72,7 @@ impl Entry<'_> {
             held: None,
         };
         self.save_wait(&wait);
-        keys::wait_of_user::put(self.store, user, wait.id, passed_over);
+        keys::WAIT_OF_USER.put(self.store, (user, wait.id), &passed_over);
         self.arm(ends(&wait));
         self.record(
             wait.space,
@@ -87,8 +87,8 @@ impl Entry<'_> {
     }
 
     fn hall_of(&self, wanted: &Wanted) -> Result<Hall, Refusal> {
-        let space = keys::hall_by_id::get(self.store, wanted.hall);
-        let hall = space.and_then(|space| keys::hall::get(self.store, space, wanted.hall));
+        let space = keys::HALL_BY_ID.get(self.store, wanted.hall);
+        let hall = space.and_then(|space| keys::HALL.get(self.store, (space, wanted.hall)));
         let hall = hall.ok_or(Refusal::NotFound(Kind::Hall))?;
         let has = |zone: ZoneId| hall.zones.iter().any(|known| known.id == zone);
         if wanted.zone.is_some_and(|zone| !has(zone)) {
@@ -99,7 +99,8 @@ impl Entry<'_> {
 
     fn desks_of(&self, hall: &Hall, wanted: &Wanted) -> Vec<Desk> {
         match wanted.desk {
-            Some(desk) => keys::desk::get(self.store, desk)
+            Some(desk) => keys::DESK
+                .get(self.store, desk)
                 .into_iter()
                 .filter(|desk| wanted.takes(desk))
                 .collect(),
@@ -114,8 +115,8 @@ impl Entry<'_> {
         wanted: &Wanted,
         placements: &ZonePlacements,
     ) -> Result<(), Refusal> {
-        for (id, _) in keys::wait_of_user::all(self.store, user) {
-            let wait = keys::wait::get(self.store, id);
+        for (id, _) in keys::WAIT_OF_USER.all_entries_of(self.store, user) {
+            let wait = keys::WAIT.get(self.store, id);
             let wait = wait.expect("the list of what a user waits for names entries");
             let overlaps = wait.placements.interval().overlaps(placements.interval());
             if overlaps && wait.wanted.is_for_the_same(wanted) {
@@ -126,7 +127,7 @@ impl Entry<'_> {
     }
 
     fn check_room(&self, user: UserId, space: SpaceId) -> Result<(), Refusal> {
-        if keys::wait_of_user::all(self.store, user).len() >= MAX_WAITS_PER_USER {
+        if keys::WAIT_OF_USER.all_entries_of(self.store, user).len() >= MAX_WAITS_PER_USER {
             return Err(full(MAX_WAITS_PER_USER));
         }
         let list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
@@ -138,7 +139,8 @@ impl Entry<'_> {
 
     fn own_wait(&self, id: WaitId) -> Result<Wait, Refusal> {
         let authority = authority(self.store, self.actor)?;
-        keys::wait::get(self.store, id)
+        keys::WAIT
+            .get(self.store, id)
             .filter(|wait| authority.covers(wait.user) || authority.manages(wait.space))
             .ok_or(Refusal::NotFound(Kind::Wait))
     }
@@ -177,7 +179,7 @@ impl Entry<'_> {
 
     /// Moving a held booking, or checking in to it, confirms it.
     pub(super) fn confirm_hold_implicitly(&mut self, hold: Hold, booking: BookingId) {
-        let wait = keys::wait::get(self.store, hold.wait);
+        let wait = keys::WAIT.get(self.store, hold.wait);
         let wait = wait.expect("what is held names the entry for which it is held");
         self.confirmed(&wait, booking);
     }
@@ -195,20 +197,22 @@ impl Entry<'_> {
     }
 
     fn held_booking(&self, id: BookingId) -> Booking {
-        keys::booking::get(self.store, id).expect("what is held is a booking that exists")
+        keys::BOOKING
+            .get(self.store, id)
+            .expect("what is held is a booking that exists")
     }
 
     /// Takes a user, who can book no more, off all lists.
     pub(super) fn leave_all_lists(&mut self, user: UserId) {
-        for (id, _) in keys::wait_of_user::all(self.store, user) {
-            let wait = keys::wait::get(self.store, id);
+        for (id, _) in keys::WAIT_OF_USER.all_entries_of(self.store, user) {
+            let wait = keys::WAIT.get(self.store, id);
             self.leave(&wait.expect("the list of what a user waits for names entries"));
         }
     }
 
     /// The booking that was held for an entry was cancelled.
     pub(super) fn hold_is_over(&mut self, hold: Hold) {
-        if let Some(wait) = keys::wait::get(self.store, hold.wait) {
+        if let Some(wait) = keys::WAIT.get(self.store, hold.wait) {
             self.forget_wait(&wait);
             let (space, user) = (wait.space, wait.user);
             let wait = wait.id;
@@ -225,7 +229,7 @@ impl Entry<'_> {
 
     /// Handles the timer of a hold that nobody has confirmed.
     pub(super) fn expire_hold(&mut self, timer: Timer) {
-        let wait = keys::wait::get(self.store, WaitId::from_number(timer.id));
+        let wait = keys::WAIT.get(self.store, WaitId::from_number(timer.id));
         let wait = wait.expect("a timer names an entry that exists");
         let held = wait
             .held
@@ -272,7 +276,7 @@ impl Entry<'_> {
 
     /// Handles the timer of an entry whose interval has started.
     pub(super) fn end_wait(&mut self, id: u64) {
-        let wait = keys::wait::get(self.store, WaitId::from_number(id));
+        let wait = keys::WAIT.get(self.store, WaitId::from_number(id));
         let wait = wait.expect("a timer names an entry that exists");
         self.end(&wait, EndOfWait::Started);
     }
@@ -291,14 +295,14 @@ impl Entry<'_> {
     }
 
     pub(super) fn save_wait(&mut self, wait: &Wait) {
-        keys::wait::put(self.store, wait);
+        keys::WAIT.save(self.store, wait);
         keys::wait_of_space::put(self.store, wait);
     }
 
     pub(super) fn forget_wait(&mut self, wait: &Wait) {
-        keys::wait::delete(self.store, wait.id);
+        keys::WAIT.delete(self.store, wait.id);
         keys::wait_of_space::delete(self.store, wait.space, wait.id);
-        keys::wait_of_user::delete(self.store, wait.user, wait.id);
+        keys::WAIT_OF_USER.delete(self.store, (wait.user, wait.id));
         self.disarm(ends(wait));
         if let Some(held) = wait.held {
             self.disarm(expires(wait.id, held));
@@ -327,7 +331,7 @@ impl Entry<'_> {
         let is_open = |zone| placements.of(zone).grid.is_ok();
         match (wanted.desk, wanted.zone) {
             (Some(desk), _) => {
-                let desk = keys::desk::get(self.store, desk);
+                let desk = keys::DESK.get(self.store, desk);
                 is_open(
                     desk.expect("removing a desk ends its waitlist entries")
                         .zone,
@@ -347,7 +351,9 @@ impl Entry<'_> {
         if self.actor != Actor::System {
             return Err(Refusal::Forbidden);
         }
-        let present = keys::space::get(self.store, space).ok_or(Refusal::NotFound(Kind::Space))?;
+        let present = keys::SPACE
+            .get(self.store, space)
+            .ok_or(Refusal::NotFound(Kind::Space))?;
         let current = present.schedule_revision;
         if rows.len() > MAX_RESOLVED {
             return Err(Refusal::BadCommand);
@@ -363,7 +369,9 @@ impl Entry<'_> {
             }
         }
         for (id, placements) in rows {
-            let wait = keys::wait::get(self.store, id).filter(|wait| wait.space == space);
+            let wait = keys::WAIT
+                .get(self.store, id)
+                .filter(|wait| wait.space == space);
             let Some(mut wait) = wait else { continue };
             let has_place = |placements: &ZonePlacements| {
                 // A held booking stays valid like any other, regardless of the current schedule.

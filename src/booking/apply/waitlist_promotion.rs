@@ -127,8 +127,12 @@ impl Entry<'_> {
     }
 
     fn desks_of_hall(&self, layout: &mut LayoutCache, space: SpaceId, hall: HallId) -> Rc<[Desk]> {
-        let read = |id| keys::desk::get(self.store, id).expect("the index of desks names them");
-        let all = || keys::desk_of_space::of_hall(self.store, space, hall);
+        let read = |id| {
+            keys::DESK
+                .get(self.store, id)
+                .expect("the index of desks names them")
+        };
+        let all = || keys::DESK_OF_SPACE.all_of(self.store, (space, hall));
         let desks = layout.halls.entry(hall);
         Rc::clone(desks.or_insert_with(|| all().into_iter().map(read).collect()))
     }
@@ -139,7 +143,7 @@ impl Entry<'_> {
         let would_do = |desk: &&Desk| wanted.takes(desk);
         match wanted.desk {
             Some(desk) => {
-                let desk = keys::desk::get(self.store, desk);
+                let desk = keys::DESK.get(self.store, desk);
                 desk.iter().filter(would_do).cloned().collect()
             }
             None => {
@@ -277,9 +281,9 @@ impl Entry<'_> {
     ) {
         let users: BTreeSet<UserId> = given_up.iter().map(|(user, ..)| *user).collect();
         for user in users {
-            for (id, is_passed_over) in keys::wait_of_user::all(self.store, user) {
+            for (id, is_passed_over) in keys::WAIT_OF_USER.all_entries_of(self.store, user) {
                 let wait = Some(id).filter(|_| is_passed_over);
-                let wait = wait.and_then(|id| keys::wait::get(self.store, id));
+                let wait = wait.and_then(|id| keys::WAIT.get(self.store, id));
                 let may_be_why = |wait: &Wait| {
                     let interval = wait.placements.interval();
                     given_up.iter().any(|(whose, space, when)| {
@@ -317,7 +321,7 @@ impl Entry<'_> {
         mut after: Option<WaitId>,
         layout: &mut LayoutCache,
     ) {
-        while let Some(wait) = keys::wait::first_after(self.store, after) {
+        while let Some(wait) = keys::WAIT.list(self.store, after, 1).pop() {
             if self.promotion.is_exhausted() {
                 return self.defer(&PendingWork::PlanChanged { plan, after });
             }
@@ -330,7 +334,7 @@ impl Entry<'_> {
     }
 
     fn plan_of(&self, user: UserId) -> Option<MembershipPlanId> {
-        keys::user::get(self.store, user)?.plan.0
+        keys::USER.get(self.store, user)?.plan.0
     }
 
     pub(super) fn defer(&mut self, pending: &PendingWork) {
@@ -393,7 +397,9 @@ impl Entry<'_> {
     }
 
     fn listed_wait(&self, id: WaitId) -> Wait {
-        keys::wait::get(self.store, id).expect("a list names entries that exist")
+        keys::WAIT
+            .get(self.store, id)
+            .expect("a list names entries that exist")
     }
 
     /// The freed desks, with their intervals widened by the buffer: entries within that reach may now fit.
@@ -404,7 +410,7 @@ impl Entry<'_> {
     ) -> Vec<(Desk, Interval, Rc<ZoneContext>)> {
         let with_buffer = |(desk, interval): &(DeskId, Interval)| {
             // A block that has ended may name a deleted desk.
-            let desk = keys::desk::get(self.store, *desk)?;
+            let desk = keys::DESK.get(self.store, *desk)?;
             let context = self.context(layout, &desk);
             let buffer_ms = u64::from(context.limits().buffer_minutes) * MINUTE_MS;
             Some((desk, interval.widened(buffer_ms), context))
@@ -414,7 +420,10 @@ impl Entry<'_> {
 
     /// Tries all matching desks for an entry.
     fn retry(&mut self, id: WaitId, layout: &mut LayoutCache) {
-        let Some(wait) = keys::wait::get(self.store, id).filter(|wait| wait.held.is_none()) else {
+        let Some(wait) = keys::WAIT
+            .get(self.store, id)
+            .filter(|wait| wait.held.is_none())
+        else {
             return;
         };
         if self.promotion.is_exhausted() {
@@ -444,8 +453,12 @@ impl Entry<'_> {
     }
 
     fn note_whether_passed_over(&mut self, wait: &Wait, passed_over: bool) {
-        if keys::wait_of_user::is_passed_over(self.store, wait.user, wait.id) != passed_over {
-            keys::wait_of_user::put(self.store, wait.user, wait.id, passed_over);
+        if keys::WAIT_OF_USER
+            .get(self.store, (wait.user, wait.id))
+            .unwrap_or(false)
+            != passed_over
+        {
+            keys::WAIT_OF_USER.put(self.store, (wait.user, wait.id), &passed_over);
         }
     }
 
@@ -457,7 +470,7 @@ impl Entry<'_> {
         context: &ZoneContext,
         reads: &ReadCache,
     ) -> Offer {
-        let user = keys::user::get(self.store, wait.user);
+        let user = keys::USER.get(self.store, wait.user);
         let is_withheld = |user: &User| {
             format::withholds_from_unproven(self.stamp.format) && is_stranger(self.store, user)
         };

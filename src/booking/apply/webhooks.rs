@@ -47,7 +47,7 @@ impl Entry<'_> {
             }
             WebhookCommand::Delete { webhook } => {
                 self.existing_webhook(webhook)?;
-                keys::webhook::delete(self.store, webhook);
+                keys::WEBHOOK.delete(self.store, webhook);
                 self.record_webhook(webhook, WebhookAction::Removed);
                 Ok(Outcome::Done)
             }
@@ -91,10 +91,10 @@ impl Entry<'_> {
         url: WebhookUrl,
         kinds: Option<Kinds>,
     ) -> Result<Outcome, Refusal> {
-        if space.is_some_and(|space| keys::space::get(self.store, space).is_none()) {
+        if space.is_some_and(|space| keys::SPACE.get(self.store, space).is_none()) {
             return Err(Refusal::NotFound(Kind::Space));
         }
-        if keys::webhook::list(self.store, None, MAX_WEBHOOKS).len() >= MAX_WEBHOOKS {
+        if keys::WEBHOOK.list(self.store, None, MAX_WEBHOOKS).len() >= MAX_WEBHOOKS {
             return Err(full(MAX_WEBHOOKS));
         }
         self.ensure_webhook_key()?;
@@ -124,13 +124,16 @@ impl Entry<'_> {
 
     /// Derives the webhook key if there is none: before the first webhook, or after a restore without the data key.
     fn ensure_webhook_key(&mut self) -> Result<(), Refusal> {
-        if keys::webhook_key::get(self.store).is_none() {
+        if keys::WEBHOOK_KEY.get(self.store).is_none() {
             // The proposer has made sure that a signing key exists. A wrapped one comes with a webhook key.
-            let newest = keys::signing_key::newest(self.store).map(|key| key.secret);
+            let newest = keys::SIGNING_KEY
+                .newest(self.store, None, 1)
+                .pop()
+                .map(|key| key.secret);
             let Some(Wrappable::Clear(secret)) = newest else {
                 return Err(Refusal::BadCommand);
             };
-            keys::webhook_key::put(self.store, &key_from(&secret).into());
+            keys::WEBHOOK_KEY.put(self.store, &key_from(&secret).into());
         }
         Ok(())
     }
@@ -194,24 +197,26 @@ impl Entry<'_> {
                 self.record_webhook(id, WebhookAction::Disabled);
             }
         }
-        keys::webhook::put(self.store, &hook);
+        keys::WEBHOOK.save(self.store, &hook);
         Ok(Outcome::Cursor(hook.cursor))
     }
 
     /// A former administrator must get no more events. The cursor stays, so nothing is lost if another one switches a webhook on.
     pub(super) fn pause_webhooks_of(&mut self, user: UserId) {
-        for mut hook in keys::webhook::list(self.store, None, MAX_WEBHOOKS) {
+        for mut hook in keys::WEBHOOK.list(self.store, None, MAX_WEBHOOKS) {
             if hook.owner() == Actor::Member(user) && hook.state == State::Active {
                 switch(&mut hook, false);
                 hook.version += 1;
-                keys::webhook::put(self.store, &hook);
+                keys::WEBHOOK.save(self.store, &hook);
                 self.record_webhook(hook.id, WebhookAction::Changed);
             }
         }
     }
 
     fn existing_webhook(&self, id: WebhookId) -> Result<Webhook, Refusal> {
-        keys::webhook::get(self.store, id).ok_or(Refusal::NotFound(Kind::Webhook))
+        keys::WEBHOOK
+            .get(self.store, id)
+            .ok_or(Refusal::NotFound(Kind::Webhook))
     }
 
     /// Stores an administrator's change of a webhook.
@@ -221,7 +226,7 @@ impl Entry<'_> {
         what: WebhookAction,
     ) -> Result<Outcome, Refusal> {
         hook.version += 1;
-        keys::webhook::put(self.store, &hook);
+        keys::WEBHOOK.save(self.store, &hook);
         self.record_webhook(hook.id, what);
         Ok(Outcome::Webhook(hook))
     }

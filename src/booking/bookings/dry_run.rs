@@ -237,7 +237,7 @@ pub fn check_registration(
     invite: Option<TokenHash>,
 ) -> Result<(), Refusal> {
     admission(store, now, email, invite)?;
-    match keys::user_by_email::get(store, email) {
+    match keys::USER_BY_EMAIL.get(store, email) {
         Some(_) => Err(Refusal::EmailTaken),
         None => Ok(()),
     }

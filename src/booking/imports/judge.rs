@@ -46,7 +46,9 @@ pub(crate) fn batch(store: &dyn Store, actor: Actor, batch: &Batch) -> Result<()
             schedule_revision,
             rows,
         } if rows.len() <= MAX_BOOKING_ROWS => {
-            let space = keys::space::get(store, *space).ok_or(Refusal::NotFound(Kind::Space))?;
+            let space = keys::SPACE
+                .get(store, *space)
+                .ok_or(Refusal::NotFound(Kind::Space))?;
             let current = space.schedule_revision;
             if current == *schedule_revision {
                 Ok(())
@@ -63,15 +65,18 @@ pub(crate) fn member(
     (stamp, actor): (Stamp, Actor),
     row: &MemberRow,
 ) -> Result<MemberVerdict, Refusal> {
-    let user =
-        keys::user_by_email::get(store, &row.email).and_then(|id| keys::user::get(store, id));
+    let user = keys::USER_BY_EMAIL
+        .get(store, &row.email)
+        .and_then(|id| keys::USER.get(store, id));
     let old_role = user.as_ref().map_or(Role::Member, |user| user.role);
     let role = row.role.filter(|role| *role != old_role);
     if let Some(role) = role {
         check_role(store, role)?;
     }
     if let Some(plan) = row.plan {
-        keys::membership_plan::get(store, plan).ok_or(Refusal::NotFound(Kind::MembershipPlan))?;
+        keys::MEMBERSHIP_PLAN
+            .get(store, plan)
+            .ok_or(Refusal::NotFound(Kind::MembershipPlan))?;
     }
     let Some(user) = user else {
         return Ok(MemberVerdict {
@@ -85,7 +90,7 @@ pub(crate) fn member(
     }
     // Anybody can register an address without proving it, and would get the role that is meant for its owner.
     let is_unproven =
-        || user.email_verified_at.is_none() && keys::credential::get(store, user.id).is_some();
+        || user.email_verified_at.is_none() && keys::CREDENTIAL.get(store, user.id).is_some();
     if role.is_some_and(|role| role != Role::Member) && old_role != Role::Admin && is_unproven() {
         return Err(Refusal::EmailUnverified);
     }
@@ -96,7 +101,7 @@ pub(crate) fn member(
         check_proven(store, stamp, &user)?;
     }
     Ok(MemberVerdict {
-        is_uninvited: needs_invitation(store, &user) && !keys::invited::is_set(store, user.id),
+        is_uninvited: needs_invitation(store, &user) && !keys::INVITED.contains(store, user.id),
         change: if differs {
             Change::Update(user)
         } else {
@@ -166,7 +171,9 @@ fn check_proven(store: &dyn Store, stamp: Stamp, user: &User) -> Result<(), Refu
 fn stored(store: &dyn Store, space: SpaceId, row: &ImportRow) -> Option<Booking> {
     let sheet = keys::desk_sheet::get(store, space, row.interval.starts().day(), row.desk);
     let taken = sheet.lines().find(|taken| taken.interval == row.interval)?;
-    keys::booking::get(store, taken.booking).filter(|booking| booking.user == row.user)
+    keys::BOOKING
+        .get(store, taken.booking)
+        .filter(|booking| booking.user == row.user)
 }
 
 /// Whether a stored booking is for the row's guest. Fields that the row omits or that have been erased are not compared.
@@ -188,8 +195,11 @@ fn new_row(
 ) -> Result<(Place, Placement), Refusal> {
     let ImportRow { user, desk, .. } = row.booking;
     let has_ended = row.booking.interval.ends() <= stamp.now;
-    let is_out_of_service =
-        || keys::desk::get(store, desk).is_some_and(|desk| !desk.active && !desk.is_archived());
+    let is_out_of_service = || {
+        keys::DESK
+            .get(store, desk)
+            .is_some_and(|desk| !desk.active && !desk.is_archived())
+    };
     let mut rules = Rule::OF_IMPORTS.to_vec();
     if has_ended && format::imports_history_of_inactive_desks(stamp.format) && is_out_of_service() {
         rules.retain(|rule| *rule != Rule::DeskActive);

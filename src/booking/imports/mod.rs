@@ -108,5 +108,5 @@ pub enum RowOutcome {
 pub fn needs_invitation(store: &dyn Store, user: &User) -> bool {
     user.is_active()
         && user.email_verified_at.is_none()
-        && keys::credential::get(store, user.id).is_none()
+        && keys::CREDENTIAL.get(store, user.id).is_none()
 }

@@ -7,15 +7,16 @@
 //! sheet is short: a desk has few blocks ([`MAX_BLOCKS_PER_DESK`](crate::spaces::block::MAX_BLOCKS_PER_DESK)), and each new one makes
 //! those that have ended go.
 
+use super::table::Table;
 use crate::{
     ids::{BlockId, DeskId, SpaceId},
     instant::{Instant, Interval},
-    store::{Order, Store, StoreMut},
+    store::{Store, StoreMut},
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-pub(super) const KIND: u8 = 0x25;
+pub(super) const TABLE: Table<(SpaceId, DeskId), Vec<Blocked>> = Table::new(0x25);
 
 /// A desk is blocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -24,34 +25,14 @@ pub struct Blocked {
     pub block: BlockId,
 }
 
-fn key(space: SpaceId, desk: DeskId) -> super::Key {
-    super::key(
-        KIND,
-        &[&space.number().to_be_bytes(), &desk.number().to_be_bytes()],
-    )
-}
-
 /// The sheet of a desk, in order of start.
 pub(crate) fn get(store: &dyn Store, space: SpaceId, desk: DeskId) -> Vec<Blocked> {
-    super::get(store, &key(space, desk)).unwrap_or_default()
+    TABLE.get(store, (space, desk)).unwrap_or_default()
 }
 
 /// The sheets of all desks of a space that have one.
 pub(crate) fn of_space(store: &dyn Store, space: SpaceId) -> BTreeMap<DeskId, Vec<Blocked>> {
-    let prefix = super::key(KIND, &[&space.number().to_be_bytes()]);
-    let pairs = store.scan(
-        &prefix,
-        &super::after(&prefix),
-        Order::Ascending,
-        usize::MAX,
-    );
-    let row = |key: &[u8], value: &[u8]| {
-        (
-            DeskId::from_number(super::number_at(key, 9)),
-            super::read(key, value),
-        )
-    };
-    pairs.iter().map(|(key, value)| row(key, value)).collect()
+    TABLE.all_entries_of(store, space).into_iter().collect()
 }
 
 /// Adds a block, and removes the blocks that have ended.
@@ -66,22 +47,18 @@ pub(crate) fn insert(
     sheet.retain(|other| other.interval.ends() > now);
     let at = sheet.partition_point(|other| *other < blocked);
     sheet.insert(at, blocked);
-    super::put(store, &key(space, desk), &sheet);
+    TABLE.put(store, (space, desk), &sheet);
 }
 
 /// Takes a block off, if it is still there.
 pub(crate) fn remove(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId, block: BlockId) {
     let mut sheet = get(store, space, desk);
     sheet.retain(|other| other.block != block);
-    if sheet.is_empty() {
-        store.delete(&key(space, desk));
-    } else {
-        super::put(store, &key(space, desk), &sheet);
-    }
+    TABLE.put_unless_default(store, (space, desk), &sheet);
 }
 
 pub(crate) fn delete(store: &mut dyn StoreMut, space: SpaceId, desk: DeskId) {
-    store.delete(&key(space, desk));
+    TABLE.delete(store, (space, desk));
 }
 
 impl Blocked {

@@ -1,4 +1,4 @@
-//! The state's keys: one file per kind of record, each with its byte layout.
+//! The state's keys. [`tables`] declares the plain kinds of record; each of the others has a file with its byte layout.
 //!
 //! Every key starts with one byte for its kind. Numbers are big-endian, so that bytes sort as
 //! numbers do; the only variable part (an address, a slug) comes last. Every value goes through
@@ -6,151 +6,63 @@
 //!
 //! | byte | record | layout of the key |
 //! |---|---|---|
-//! | `0x01` | [`user`] | user 8 |
-//! | `0x02` | [`user_by_email`] | address |
-//! | `0x03` | [`credential`] | user 8 |
-//! | `0x04` | [`session`] | session 8 |
 //! | `0x05` | [`session_by_token`] | lineage of the token's hash 16 |
-//! | `0x06` | [`session_of_user`] | user 8, session 8 |
-//! | `0x07` | [`signing_key`] | key 8 |
-//! | `0x08` | [`api_token`] | token 8 |
-//! | `0x09` | [`api_token_of_user`] | user 8, token 8 |
-//! | `0x0a` | [`second_factor`] | user 8 |
-//! | `0x0b` | [`one_time_token`] | token hash 32 |
-//! | `0x0c` | [`one_time_token_of_user`] | user 8, purpose 1 |
-//! | `0xa4` | [`copied_invitation`] | user 8 |
-//! | `0xa5` | [`admin_term`] | user 8 |
-//! | `0x0d` | [`settings`] | |
-//! | `0x0e` | [`invite`] | invite 8 |
-//! | `0x0f` | [`invite_by_hash`] | token hash 32 |
-//! | `0x10` | [`space`] | space 8 |
-//! | `0x11` | [`space_by_slug`] | slug |
-//! | `0x12` | [`hall`] | space 8, hall 8 |
-//! | `0x13` | [`hall_by_id`] | hall 8 |
-//! | `0x14` | [`desk`] | desk 8 |
-//! | `0x15` | [`desk_of_space`] | space 8, hall 8, desk 8 |
 //! | `0x16` | [`zone_rules`] | space 8, zone 8 |
-//! | `0x17` | [`check_in_secret`] | |
-//! | `0x20` | [`booking`] | booking 8 |
-//! | `0x21` | [`booking_of_user`] | user 8, booking 8 |
 //! | `0x22` | [`desk_sheet`] | space 8, UTC day 4, desk 8 |
 //! | `0x23` | [`user_sheet`] | user 8, UTC day 4 |
 //! | `0x74`, `0x75` | [`user_sheet`] of rooms, of parking | user 8, UTC day 4 |
-//! | `0x24` | [`block`] | space 8, block 8 |
 //! | `0x25` | [`block_sheet`] | space 8, desk 8 |
 //! | `0x26` | [`block_by_end`] | space 8, end 8, block 8 |
-//! | `0x2c` | [`wait`] | wait 8 |
 //! | `0x2d` | [`wait_of_space`] | space 8, wait 8 |
-//! | `0x2e` | [`wait_of_user`] | user 8, wait 8 |
 //! | `0x2f` | [`pending_work`] | kind 1, id 8 |
-//! | `0x27` | [`group`] | group 8 |
-//! | `0x28` | [`series`] | series 8 |
 //! | `0x30` | [`ledger`] | index 8, ordinal 2 |
 //! | `0x40` | [`answer`] | kind of key 1, generation 4, key 16 |
-//! | `0x50` | [`head`] | |
 //! | `0x51` | [`desk_month`] | space 8, month 4, desk 8 |
 //! | `0x54` | [`notice`] | index 8 |
-//! | `0x61` | [`feed`] | user 8 |
-//! | `0x62` | [`feed_by_token`] | token hash 32 |
 //! | `0x60` | [`timer`] | due 8, kind 1, id 8 |
-//! | `0x63` | [`mail_outbox`] | |
-//! | `0x64` | [`failed_email`] | email 8 |
-//! | `0x65` | [`webhook`] | webhook 8 |
-//! | `0x66` | [`webhook_key`] | |
-//! | `0x67` | [`preferences`] | user 8 |
 //! | `0x70` | [`acme`] | part 1 |
-//! | `0x82` | [`former_desk`] | space 8, desk 8 |
-//! | `0x89` | [`invited`] | user 8 |
 //! | `0x78` | [`booking_info`] | user 8, booking 8 |
 //! | `0x79` | [`guest_of_host`] | host 8, end 8, booking 8 |
 //! | `0x7a` | [`guest_emails`] | host 8 |
 //! | `0x7b` | [`anonymization`] | |
-//! | `0x8e` | [`image`] | image 8 |
 //! | `0x8f` | [`image_chunk`] | image 8, offset 8 |
-//! | `0x90` | [`branding`] | |
-//! | `0x86` | [`data_key`] | |
-//! | `0x7c` | [`membership_plan`] | plan 8 |
-//! | `0x7d` | [`desk_of_owner`] | user 8, desk 8 |
 //! | `0x7e` | [`provisional_start`] | booking 8 |
-//! | `0x92` | [`provider`] | provider 8 |
-//! | `0x93` | [`client_secret`] | provider 8 |
 //! | `0x94` | [`user_by_identity`] | hash of the issuer 32, subject |
 //! | `0x95` | [`identity_of_user`] | user 8, hash of the issuer 32 |
 //! | `0x96` | [`passwords_off`] | |
 //! | `0x97` | [`cluster_config`] | nothing, or secret 1 |
 
 pub(crate) mod acme;
-pub(crate) mod admin_term;
 pub(crate) mod anonymization;
 pub(crate) mod answer;
-pub(crate) mod api_token;
-pub(crate) mod api_token_of_user;
-pub(crate) mod block;
 pub(crate) mod block_by_end;
 pub(crate) mod block_sheet;
-pub(crate) mod booking;
 pub(crate) mod booking_info;
-pub(crate) mod booking_of_user;
-pub(crate) mod branding;
-pub(crate) mod check_in_secret;
-pub(crate) mod client_secret;
 pub(crate) mod cluster_config;
-pub(crate) mod copied_invitation;
-pub(crate) mod credential;
-pub(crate) mod data_key;
-pub(crate) mod desk;
 pub(crate) mod desk_month;
-pub(crate) mod desk_of_owner;
-pub(crate) mod desk_of_space;
 pub(crate) mod desk_scan;
 pub(crate) mod desk_sheet;
-pub(crate) mod failed_email;
-pub(crate) mod feed;
-pub(crate) mod feed_by_token;
-pub(crate) mod former_desk;
-pub(crate) mod group;
 pub(crate) mod guest_emails;
 pub(crate) mod guest_of_host;
-pub(crate) mod hall;
-pub(crate) mod hall_by_id;
-pub(crate) mod head;
 pub(crate) mod identity_of_user;
-pub(crate) mod image;
 pub(crate) mod image_chunk;
-pub(crate) mod invite;
-pub(crate) mod invite_by_hash;
-pub(crate) mod invited;
 pub(crate) mod ledger;
-pub(crate) mod mail_outbox;
-pub(crate) mod membership_plan;
 pub(crate) mod notice;
-pub(crate) mod one_time_token;
-pub(crate) mod one_time_token_of_user;
 pub(crate) mod passwords_off;
 pub(crate) mod pending_work;
-pub(crate) mod preferences;
-pub(crate) mod provider;
 pub(crate) mod provisional_start;
-pub(crate) mod second_factor;
-pub(crate) mod series;
-pub(crate) mod session;
 pub(crate) mod session_by_token;
-pub(crate) mod session_of_user;
-pub(crate) mod settings;
-pub(crate) mod signing_key;
 pub(crate) mod space;
-pub(crate) mod space_by_slug;
+mod table;
+mod tables;
 pub(crate) mod timer;
-pub(crate) mod user;
 pub(crate) mod user_by_email;
 pub(crate) mod user_by_identity;
 pub(crate) mod user_sheet;
-pub(crate) mod wait;
 pub(crate) mod wait_of_space;
-pub(crate) mod wait_of_user;
-pub(crate) mod webhook;
-pub(crate) mod webhook_key;
 pub(crate) mod zone_rules;
+
+pub(crate) use tables::*;
 
 use crate::{
     bookings::sheet::{Line, Sheet},
@@ -165,47 +77,55 @@ use smallvec::SmallVec;
 pub(crate) const MAX_VALUE_BYTES: usize = 7 * 1024;
 
 /// The mark of all layout keys: spaces, halls, desks, rules and blocks. They change seldom, so one mark serves all spaces.
-pub(crate) const LAYOUT_MARK: &[u8] = &[space::KIND];
+pub(crate) const LAYOUT_MARK: &[u8] = &[SPACE.kind];
 
 /// The change mark of a key, if it has one. A cache uses marks to learn that the data behind a result has changed. A space's desk
 /// sheets have one mark per day.
 #[must_use]
 pub fn mark(key: &[u8]) -> Option<&[u8]> {
-    match *key.first()? {
-        desk_sheet::KIND => key.get(..desk_sheet::DAY_PREFIX_BYTES),
-        space::KIND..=zone_rules::KIND | block_sheet::KIND => Some(LAYOUT_MARK),
-        _ => None,
+    let kind = *key.first()?;
+    if kind == desk_sheet::KIND {
+        return key.get(..desk_sheet::DAY_PREFIX_BYTES);
     }
+    let is_layout =
+        (SPACE.kind..=zone_rules::TABLE.kind).contains(&kind) || kind == block_sheet::TABLE.kind;
+    is_layout.then_some(LAYOUT_MARK)
 }
 
 /// The space that a stored pair belongs to, if it belongs to one.
 pub(crate) fn space_of(key: &[u8], value: &[u8]) -> Option<crate::ids::SpaceId> {
+    const START_WITH_SPACE: [u8; 8] = [
+        SPACE.kind,
+        HALL.kind,
+        DESK_OF_SPACE.kind,
+        zone_rules::TABLE.kind,
+        desk_sheet::KIND,
+        BLOCK.kind,
+        block_sheet::TABLE.kind,
+        desk_month::KIND,
+    ];
     match *key.first()? {
-        space_by_slug::KIND | hall_by_id::KIND => Some(read(key, value)),
-        desk::KIND => Some(read::<crate::spaces::layout::Desk>(key, value).space),
-        booking::KIND => Some(read::<crate::bookings::booking::Booking>(key, value).space),
-        space::KIND
-        | hall::KIND
-        | desk_of_space::KIND
-        | zone_rules::KIND
-        | desk_sheet::KIND
-        | block::KIND
-        | block_sheet::KIND
-        | desk_month::KIND => Some(crate::ids::SpaceId::from_number(number_at(key, 1))),
-        _ => None,
+        kind if kind == SPACE_BY_SLUG.kind || kind == HALL_BY_ID.kind => Some(read(key, value)),
+        kind if kind == DESK.kind => Some(read::<crate::spaces::layout::Desk>(key, value).space),
+        kind if kind == BOOKING.kind => {
+            Some(read::<crate::bookings::booking::Booking>(key, value).space)
+        }
+        kind => START_WITH_SPACE
+            .contains(&kind)
+            .then(|| crate::ids::SpaceId::from_number(number_at(key, 1))),
     }
 }
 
 /// The user of a stored pair that is a booking.
 pub(crate) fn user_of_booking(key: &[u8], value: &[u8]) -> Option<crate::ids::UserId> {
     let user = || read::<crate::bookings::booking::Booking>(key, value).user;
-    (key.first() == Some(&booking::KIND)).then(user)
+    (key.first() == Some(&BOOKING.kind)).then(user)
 }
 
 /// Keys up to this length are built on the stack. All keys that a booking reads or writes are.
 const INLINE_KEY_BYTES: usize = 32;
 
-type Key = SmallVec<[u8; INLINE_KEY_BYTES]>;
+pub(crate) type Key = SmallVec<[u8; INLINE_KEY_BYTES]>;
 
 /// Builds a key: the kind, then its parts.
 #[inline(always)]
@@ -348,6 +268,22 @@ mod tests {
         let mut store = crate::store::MemoryStore::new();
         put_bytes(&mut store, &[1], vec![0; MAX_VALUE_BYTES]);
         put_bytes(&mut store, &[1], vec![0; MAX_VALUE_BYTES + 1]);
+    }
+
+    #[test]
+    fn no_two_kinds_share_a_byte() {
+        let sources = [include_str!("mod.rs"), include_str!("tables.rs")];
+        let listed = sources[0]
+            .lines()
+            .filter(|line| line.starts_with("//! | `0x"));
+        let lines = listed.chain(sources[1].lines());
+        let mut bytes: Vec<&str> = lines
+            .flat_map(|line| line.split("0x").skip(1))
+            .map(|rest| &rest[..2])
+            .collect();
+        assert!(bytes.len() > 60);
+        bytes.sort_unstable();
+        assert_eq!(bytes.windows(2).find(|pair| pair[0] == pair[1]), None);
     }
 
     #[test]

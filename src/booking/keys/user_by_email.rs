@@ -1,30 +1,10 @@
-//! Index from an email address to its account, which keeps addresses unique.
-//!
-//! Key: `0x02`, the address in lower case. Value: [`UserId`].
+//! Searching accounts by the start of their address.
 
 use crate::{
     ids::UserId,
-    store::{Order, Store, StoreMut},
+    store::{Order, Store},
     text::Email,
 };
-
-const KIND: u8 = 0x02;
-
-fn key(email: &Email) -> super::Key {
-    super::key(KIND, &[email.as_str().as_bytes()])
-}
-
-pub(crate) fn get(store: &dyn Store, email: &Email) -> Option<UserId> {
-    super::get(store, &key(email))
-}
-
-pub(crate) fn put(store: &mut dyn StoreMut, email: &Email, user: UserId) {
-    super::put(store, &key(email), &user);
-}
-
-pub(crate) fn delete(store: &mut dyn StoreMut, email: &Email) {
-    store.delete(&key(email));
-}
 
 /// At most `limit` owners of addresses that start with `prefix`, in order of address, those after `after`.
 pub(crate) fn starting_with(
@@ -33,8 +13,8 @@ pub(crate) fn starting_with(
     after: Option<&Email>,
     limit: usize,
 ) -> Vec<UserId> {
-    let range = super::key(KIND, &[prefix.as_bytes()]);
-    let mut from = after.map_or_else(|| range.clone(), key);
+    let range = super::key(super::USER_BY_EMAIL.kind, &[prefix.as_bytes()]);
+    let mut from = after.map_or_else(|| range.clone(), |it| super::USER_BY_EMAIL.key(it));
     if after.is_some() {
         from.push(0);
     }

@@ -3,15 +3,16 @@
 //! Key: `0x2d`, space 8, wait 8. Value: [`Listed`], the part of an entry that promotion needs. A list is short, so promotion reads
 //! it whole, in one scan.
 
+use super::table::Table;
 use crate::{
     bookings::waitlist::{Wait, Wanted},
     ids::{SpaceId, WaitId},
     instant::Interval,
-    store::{Order, Store, StoreMut},
+    store::{Store, StoreMut},
 };
 use serde::{Deserialize, Serialize};
 
-const KIND: u8 = 0x2d;
+const TABLE: Table<(SpaceId, WaitId), Listed> = Table::new(0x2d);
 
 /// An entry of the list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,13 +25,6 @@ pub(crate) struct Listed {
     pub(crate) held: bool,
 }
 
-fn key(space: SpaceId, id: WaitId) -> super::Key {
-    super::key(
-        KIND,
-        &[&space.number().to_be_bytes(), &id.number().to_be_bytes()],
-    )
-}
-
 pub(crate) fn put(store: &mut dyn StoreMut, wait: &Wait) {
     let listed = Listed {
         interval: wait.placements.interval(),
@@ -38,11 +32,11 @@ pub(crate) fn put(store: &mut dyn StoreMut, wait: &Wait) {
         revision: wait.placements.revision(),
         held: wait.held.is_some(),
     };
-    super::put(store, &key(wait.space, wait.id), &listed);
+    TABLE.put(store, (wait.space, wait.id), &listed);
 }
 
 pub(crate) fn delete(store: &mut dyn StoreMut, space: SpaceId, id: WaitId) {
-    store.delete(&key(space, id));
+    TABLE.delete(store, (space, id));
 }
 
 /// The entries after one, in order.
@@ -52,19 +46,7 @@ pub(crate) fn after(
     after: Option<WaitId>,
     limit: usize,
 ) -> Vec<(WaitId, Listed)> {
-    let prefix = super::key(KIND, &[&space.number().to_be_bytes()]);
-    let from = after.map_or_else(
-        || prefix.clone(),
-        |after| [&key(space, after)[..], &[0]].concat().into(),
-    );
-    let pairs = store.scan(&from, &super::after(&prefix), Order::Ascending, limit);
-    let row = |key: &[u8], value: &[u8]| {
-        (
-            WaitId::from_number(super::number_at(key, 9)),
-            super::read(key, value),
-        )
-    };
-    pairs.iter().map(|(key, value)| row(key, value)).collect()
+    TABLE.entries_of(store, space, after, limit)
 }
 
 /// The entries before one, in order.

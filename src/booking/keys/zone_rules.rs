@@ -3,28 +3,22 @@
 //! Key: `0x16`, space 8, zone 8. Value: [`ZoneRules`]. A zone without rules of its own has no record. They are not part of
 //! the hall's record, since a booking reads one zone's rules, not a floor plan, and since all of them would not fit.
 
+use super::table::Table;
 use crate::{
     ids::{SpaceId, ZoneId},
     spaces::{
         layout::{Desk, Rules, Space},
         rules::ZoneRules,
     },
-    store::{Order, Store, StoreMut},
+    store::{Store, StoreMut},
 };
 use std::collections::BTreeMap;
 
-pub(super) const KIND: u8 = 0x16;
-
-fn key(space: SpaceId, zone: ZoneId) -> super::Key {
-    super::key(
-        KIND,
-        &[&space.number().to_be_bytes(), &zone.number().to_be_bytes()],
-    )
-}
+pub(super) const TABLE: Table<(SpaceId, ZoneId), ZoneRules> = Table::new(0x16);
 
 /// The zone's own rules, if it has some.
 pub(crate) fn get(store: &dyn Store, space: SpaceId, zone: ZoneId) -> Option<ZoneRules> {
-    super::get(store, &key(space, zone))
+    TABLE.get(store, (space, zone))
 }
 
 /// The rules of the desk's zone, if it has some of its own.
@@ -40,20 +34,7 @@ pub(crate) fn limits_of_desk(store: &dyn Store, space: &Space, desk: &Desk) -> R
 
 /// The rules of all zones of a space that have some; apply keeps them few.
 pub(crate) fn of_space(store: &dyn Store, space: SpaceId) -> BTreeMap<ZoneId, ZoneRules> {
-    let prefix = super::key(KIND, &[&space.number().to_be_bytes()]);
-    let pairs = store.scan(
-        &prefix,
-        &super::after(&prefix),
-        Order::Ascending,
-        usize::MAX,
-    );
-    let row = |key: &[u8], value: &[u8]| {
-        (
-            ZoneId::from_number(super::number_at(key, 9)),
-            super::read(key, value),
-        )
-    };
-    pairs.iter().map(|(key, value)| row(key, value)).collect()
+    TABLE.all_entries_of(store, space).into_iter().collect()
 }
 
 /// Sets a zone's rules, or removes the record if no rule is set. Returns whether anything changed.
@@ -67,10 +48,6 @@ pub(crate) fn set(
     if old == *rules {
         return false;
     }
-    if *rules == ZoneRules::default() {
-        store.delete(&key(space, zone));
-    } else {
-        super::put(store, &key(space, zone), rules);
-    }
+    TABLE.put_unless_default(store, (space, zone), rules);
     true
 }

@@ -43,7 +43,9 @@ pub(crate) fn booked_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
         if utc.covers(stay.interval.widened(DAY_MS)) {
             return Some(stay.interval);
         }
-        let stored = keys::booking::get(store, stay.booking).map(|booking| booking.local);
+        let stored = keys::BOOKING
+            .get(store, stay.booking)
+            .map(|booking| booking.local);
         let local = stored.or_else(|| keys::provisional_start::get(store, stay.booking));
         let local = local.expect("a sheet names bookings that exist");
         part_in(month, stay.interval, local)

@@ -17,12 +17,12 @@ use crate::{
 };
 #[must_use]
 pub fn user(store: &dyn Store, id: UserId) -> Option<User> {
-    keys::user::get(store, id)
+    keys::USER.get(store, id)
 }
 
 #[must_use]
 pub fn user_by_email(store: &dyn Store, email: &Email) -> Option<User> {
-    user(store, keys::user_by_email::get(store, email)?)
+    user(store, keys::USER_BY_EMAIL.get(store, email)?)
 }
 
 /// Accounts, oldest first; `after` is the last one of the page before.
@@ -30,7 +30,7 @@ pub fn user_by_email(store: &dyn Store, email: &Email) -> Option<User> {
 pub fn users(store: &dyn Store, after: Option<UserId>, limit: usize) -> Page<User, UserId> {
     page(
         limit,
-        |limit| keys::user::list(store, after, limit),
+        |limit| keys::USER.list(store, after, limit),
         |user| user.id,
     )
 }
@@ -38,7 +38,7 @@ pub fn users(store: &dyn Store, after: Option<UserId>, limit: usize) -> Page<Use
 /// Returns a user's password credential, or `None` if the account is erased or has no password.
 #[must_use]
 pub fn credential(store: &dyn Store, user: UserId) -> Option<Credential> {
-    keys::credential::get(store, user)
+    keys::CREDENTIAL.get(store, user)
 }
 
 /// Invitations, oldest first, those included that were used or have expired not long ago; `after` is the last one of the page
@@ -47,7 +47,7 @@ pub fn credential(store: &dyn Store, user: UserId) -> Option<Credential> {
 pub fn invites(store: &dyn Store, after: Option<InviteId>, limit: usize) -> Page<Invite, InviteId> {
     page(
         limit,
-        |limit| keys::invite::list(store, after, limit),
+        |limit| keys::INVITE.list(store, after, limit),
         |invite| invite.id,
     )
 }
@@ -60,7 +60,7 @@ pub fn invites_about(store: &dyn Store, user: &User) -> Vec<Invite> {
             || invite.used.is_some_and(|used| used.by == user.id)
             || (invite.email.is_some() && invite.email == user.email)
     };
-    let mut all = keys::invite::list(store, None, MAX_INVITES);
+    let mut all = keys::INVITE.list(store, None, MAX_INVITES);
     all.retain(is_about);
     all
 }
@@ -68,13 +68,13 @@ pub fn invites_about(store: &dyn Store, user: &User) -> Vec<Invite> {
 /// An API token, whether or not it has expired.
 #[must_use]
 pub fn api_token(store: &dyn Store, id: ApiTokenId) -> Option<ApiToken> {
-    keys::api_token::get(store, id)
+    keys::API_TOKEN.get(store, id)
 }
 
 /// A user's API tokens, oldest first.
 #[must_use]
 pub fn api_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<ApiToken> {
-    let tokens = keys::api_token_of_user::all(store, user);
+    let tokens = keys::API_TOKEN_OF_USER.all_of(store, user);
     tokens
         .into_iter()
         .filter_map(|id| api_token(store, id))
@@ -84,7 +84,7 @@ pub fn api_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<ApiToken> {
 /// A user's second factor, also one that was not confirmed yet.
 #[must_use]
 pub fn second_factor(store: &dyn Store, user: UserId) -> Option<SecondFactor> {
-    keys::second_factor::get(store, user)
+    keys::SECOND_FACTOR.get(store, user)
 }
 
 /// The tokens that went out to a user by mail and were not used.
@@ -92,16 +92,16 @@ pub fn second_factor(store: &dyn Store, user: UserId) -> Option<SecondFactor> {
 pub fn one_time_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<OneTimeToken> {
     let hashes = Purpose::ALL
         .into_iter()
-        .filter_map(|purpose| keys::one_time_token_of_user::get(store, user, purpose));
+        .filter_map(|purpose| keys::ONE_TIME_TOKEN_OF_USER.get(store, (user, purpose)));
     hashes
-        .filter_map(|hash| keys::one_time_token::get(store, hash))
+        .filter_map(|hash| keys::ONE_TIME_TOKEN.get(store, hash))
         .collect()
 }
 
 /// The emailed token that has this hash, whether or not it has expired.
 #[must_use]
 pub fn one_time_token(store: &dyn Store, hash: TokenHash) -> Option<OneTimeToken> {
-    keys::one_time_token::get(store, hash)
+    keys::ONE_TIME_TOKEN.get(store, hash)
 }
 
 /// The invitation links of a member that `maker` has copied and still backs, whether or not they have expired.
@@ -116,7 +116,10 @@ pub fn copied_invitations(
         Some(Copier::Operator) => maker == Actor::Operator,
         None => false,
     };
-    let hashes = keys::copied_invitation::get(store, user).into_iter();
+    let hashes = keys::COPIED_INVITATION
+        .get(store, user)
+        .unwrap_or_default()
+        .into_iter();
     hashes
         .filter_map(|hash| Some((hash, one_time_token(store, hash)?)))
         .filter(|(_, token)| is_makers(token) && is_backed_by_its_maker(store, token))
@@ -128,7 +131,7 @@ pub(crate) fn is_backed_by_its_maker(store: &dyn Store, token: &OneTimeToken) ->
     let has_right = match token.copied_by.0 {
         None => return true,
         Some(Copier::Operator) => true,
-        Some(Copier::Admin { user, term }) => keys::admin_term::get(store, user) == Some(term),
+        Some(Copier::Admin { user, term }) => keys::ADMIN_TERM.get(store, user) == Some(term),
     };
     has_right && user(store, token.user).is_some_and(|user| user.role != Role::Admin)
 }
@@ -136,7 +139,7 @@ pub(crate) fn is_backed_by_its_maker(store: &dyn Store, token: &OneTimeToken) ->
 /// A session, whether or not it has expired.
 #[must_use]
 pub fn session(store: &dyn Store, id: SessionId) -> Option<Session> {
-    keys::session::get(store, id)
+    keys::SESSION.get(store, id)
 }
 
 /// The session that a refresh token belongs, or belonged, to. Only a hint: exchanging the token
@@ -149,7 +152,7 @@ pub fn session_by_token(store: &dyn Store, hash: TokenHash) -> Option<Session> {
 /// A user's sessions, oldest first.
 #[must_use]
 pub fn sessions_of_user(store: &dyn Store, user: UserId) -> Vec<Session> {
-    let sessions = keys::session_of_user::all(store, user);
+    let sessions = keys::SESSION_OF_USER.all_of(store, user);
     sessions
         .into_iter()
         .filter_map(|id| session(store, id))
@@ -159,10 +162,10 @@ pub fn sessions_of_user(store: &dyn Store, user: UserId) -> Vec<Session> {
 /// The keys that access tokens are verified with, oldest first; the last one signs.
 #[must_use]
 pub fn signing_keys(store: &dyn Store) -> Vec<SigningKey> {
-    keys::signing_key::all(store)
+    keys::SIGNING_KEY.all(store)
 }
 
 #[must_use]
 pub fn signing_key(store: &dyn Store, id: KeyId) -> Option<SigningKey> {
-    keys::signing_key::get(store, id)
+    keys::SIGNING_KEY.get(store, id)
 }

@@ -49,7 +49,7 @@ impl AuditFilter {
 
 /// The account that a record is about. A booking stays its user's until it is made anonymous.
 fn account_of(store: &dyn Store, kind: &EventKind) -> Option<UserId> {
-    let owner = || Some(keys::booking::get(store, kind.booking()?)?.user);
+    let owner = || Some(keys::BOOKING.get(store, kind.booking()?)?.user);
     kind.account().or_else(owner)
 }
 
@@ -115,7 +115,7 @@ pub fn walk(store: &dyn Store, from: Walked, limit: usize) -> Result<(Walked, bo
     }
     let at_end = records.len() <= limit;
     if at_end {
-        walked.ends_at(&keys::head::get(store))?;
+        walked.ends_at(&keys::HEAD.get_or_default(store))?;
     }
     Ok((walked, at_end))
 }

@@ -51,7 +51,7 @@ pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
 
 #[must_use]
 pub fn booking(store: &dyn Store, id: BookingId) -> Option<Booking> {
-    keys::booking::get(store, id)
+    keys::BOOKING.get(store, id)
 }
 
 /// A booking's title, guest and reason for cancelling.
@@ -63,14 +63,14 @@ pub fn booking_info(store: &dyn Store, booking: &Booking) -> BookingInfo {
 /// A group with its bookings, in the order of its seats.
 #[must_use]
 pub fn group(store: &dyn Store, id: GroupId) -> Option<(Group, Vec<Booking>)> {
-    let group = keys::group::get(store, id)?;
+    let group = keys::GROUP.get(store, id)?;
     Some((group, parts(store, group.bookings())))
 }
 
 /// A series with its bookings, in order of time as it was made.
 #[must_use]
 pub fn series(store: &dyn Store, id: SeriesId) -> Option<(Series, Vec<Booking>)> {
-    let series = keys::series::get(store, id)?;
+    let series = keys::SERIES.get(store, id)?;
     let bookings = parts(store, series.bookings());
     Some((series, bookings))
 }
@@ -127,7 +127,7 @@ pub fn bookings_of_user(
     let mut items = Vec::new();
     let mut cursor = before;
     for _ in 0..MAX_EXAMINED.div_ceil(limit) {
-        let ids = keys::booking_of_user::newest(store, user, cursor, limit);
+        let ids = keys::BOOKING_OF_USER.newest_of(store, user, cursor, limit);
         let last = ids.len() < limit;
         for id in ids {
             let booking = booking(store, id).expect("the index of a user's bookings names them");
@@ -136,7 +136,9 @@ pub fn bookings_of_user(
                 items.push(booking);
                 if items.len() == limit {
                     return finish(items, |id| {
-                        !keys::booking_of_user::newest(store, user, Some(id), 1).is_empty()
+                        !keys::BOOKING_OF_USER
+                            .newest_of(store, user, Some(id), 1)
+                            .is_empty()
                     });
                 }
             }

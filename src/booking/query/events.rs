@@ -67,7 +67,7 @@ pub fn ledger_before(store: &dyn Store, before: (u64, u16), limit: usize) -> Vec
 
 #[must_use]
 pub fn head(store: &dyn Store) -> Head {
-    keys::head::get(store)
+    keys::HEAD.get_or_default(store)
 }
 
 /// The maximum number of records in a log entry in which a user joins a waitlist.

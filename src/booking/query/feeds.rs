@@ -18,13 +18,13 @@ use std::collections::BTreeSet;
 /// A user's feed, if it is open.
 #[must_use]
 pub fn feed(store: &dyn Store, user: UserId) -> Option<Feed> {
-    keys::feed::get(store, user)
+    keys::FEED.get(store, user)
 }
 
 /// Returns the user whose feed the token opens.
 #[must_use]
 pub fn feed_by_token(store: &dyn Store, hash: TokenHash) -> Option<UserId> {
-    keys::feed_by_token::get(store, hash)
+    keys::FEED_BY_TOKEN.get(store, hash)
 }
 
 /// Returns a user's bookings that overlap a window: those that hold a desk, and any of the newest cancelled bookings that would
@@ -62,7 +62,7 @@ pub fn blocks_of_desk(store: &dyn Store, desk: &Desk) -> Vec<Block> {
     let blocked = keys::block_sheet::get(store, desk.space, desk.id);
     blocked
         .into_iter()
-        .filter_map(|blocked| keys::block::get(store, desk.space, blocked.block))
+        .filter_map(|blocked| keys::BLOCK.get(store, (desk.space, blocked.block)))
         .collect()
 }
 

@@ -64,9 +64,9 @@ pub fn bookings_newest(
     let mut cursor = before;
     for _ in 0..MAX_EXAMINED / CHUNK {
         let chunk = match filter.user {
-            None => keys::booking::newest(store, cursor, CHUNK),
+            None => keys::BOOKING.newest(store, cursor, CHUNK),
             Some(user) => {
-                let ids = keys::booking_of_user::newest(store, user, cursor, CHUNK);
+                let ids = keys::BOOKING_OF_USER.newest_of(store, user, cursor, CHUNK);
                 ids.into_iter()
                     .filter_map(|id| booking(store, id))
                     .collect()
@@ -223,7 +223,7 @@ pub fn users_filtered(
                     Some(UserCursor::Id(id)) => Some(*id),
                     _ => None,
                 };
-                keys::user::list(store, after, CHUNK)
+                keys::USER.list(store, after, CHUNK)
             }
             Some(prefix) => {
                 let after = match &cursor {

@@ -10,12 +10,12 @@ use crate::{
 
 #[must_use]
 pub fn preferences(store: &dyn Store, user: UserId) -> Preferences {
-    keys::preferences::get(store, user)
+    keys::PREFERENCES.get(store, user).unwrap_or_default()
 }
 
 #[must_use]
 pub fn mail_outbox(store: &dyn Store) -> MailOutbox {
-    keys::mail_outbox::get(store)
+    keys::MAIL_OUTBOX.get_or_default(store)
 }
 
 /// Emails that could not be handed over, oldest first; `after` is the last one of the page before.
@@ -27,12 +27,12 @@ pub fn failed_emails(
 ) -> Page<FailedEmail, EmailId> {
     page(
         limit,
-        |limit| keys::failed_email::list(store, after, limit),
+        |limit| keys::FAILED_EMAIL.list(store, after, limit),
         |email| email.email,
     )
 }
 
 #[must_use]
 pub fn failed_email(store: &dyn Store, email: EmailId) -> Option<FailedEmail> {
-    keys::failed_email::get(store, email)
+    keys::FAILED_EMAIL.get(store, email)
 }

@@ -11,18 +11,18 @@ use crate::{
 
 #[must_use]
 pub fn membership_plan(store: &dyn Store, id: MembershipPlanId) -> Option<MembershipPlan> {
-    keys::membership_plan::get(store, id)
+    keys::MEMBERSHIP_PLAN.get(store, id)
 }
 
 /// All plans, oldest first.
 #[must_use]
 pub fn membership_plans(store: &dyn Store) -> Vec<MembershipPlan> {
-    keys::membership_plan::all(store)
+    keys::MEMBERSHIP_PLAN.all(store)
 }
 
 #[must_use]
 pub fn plan_of_user(store: &dyn Store, user: UserId) -> Option<MembershipPlan> {
-    membership_plan(store, keys::user::get(store, user)?.plan.0?)
+    membership_plan(store, keys::USER.get(store, user)?.plan.0?)
 }
 
 /// The time that counts against a user's allowance in a local month.
@@ -33,6 +33,6 @@ pub fn booked_in_month_ms(store: &dyn Store, user: UserId, month: Month) -> u64 
 
 #[must_use]
 pub fn desks_of_owner(store: &dyn Store, user: UserId) -> Vec<Desk> {
-    let desks = keys::desk_of_owner::all(store, user).into_iter();
-    desks.filter_map(|id| keys::desk::get(store, id)).collect()
+    let desks = keys::DESK_OF_OWNER.all_of(store, user).into_iter();
+    desks.filter_map(|id| keys::DESK.get(store, id)).collect()
 }

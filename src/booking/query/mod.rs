@@ -71,22 +71,25 @@ pub use crate::keys::acme::{
 };
 pub use crate::keys::cluster_config::{get as cluster_config, secret as config_secret};
 pub use crate::keys::{block_sheet::Blocked, desk_sheet::Taken, user_sheet::Stay};
-pub use crate::keys::{booking::oldest as bookings_oldest, pending_work::recounts};
-pub use crate::keys::{
-    branding::get as branding, image::get as image, image_chunk::bytes as image_bytes,
-};
-pub use crate::keys::{
-    data_key::get as data_key, signing_key::newest as newest_signing_key,
-    webhook_key::get as webhook_key,
-};
+pub use crate::keys::{image_chunk::bytes as image_bytes, pending_work::recounts};
+
 use crate::{
     Stamp,
+    accounts::account::SigningKey,
+    bookings::booking::Booking,
+    branding::{
+        Branding,
+        image::{ImageId, ImageRecord},
+    },
     command::{DedupKey, Fingerprint},
+    data_key::{ActiveDataKey, Wrappable},
     format,
+    ids::BookingId,
     ids::{DeskId, SpaceId},
     keys,
     ledger::Totals,
     reply::Reply,
+    secret::KeySecret,
     settings::Settings,
     statistics::{Counts, Month},
     store::Store,
@@ -110,14 +113,16 @@ pub struct Page<T, C> {
 
 #[must_use]
 pub fn settings(store: &dyn Store) -> Settings {
-    keys::settings::get(store)
+    keys::SETTINGS.get_or_default(store)
 }
 
 /// The settings with the defaults of a new cluster. A cluster is new if it has format 7 before it has an account.
 #[must_use]
 pub fn settings_in_force(store: &dyn Store, format: u32) -> Settings {
-    let mut settings = keys::settings::get(store);
-    if format::has_defaults_of_new_clusters(format) && keys::head::get(store).totals.users == 0 {
+    let mut settings = keys::SETTINGS.get_or_default(store);
+    if format::has_defaults_of_new_clusters(format)
+        && keys::HEAD.get_or_default(store).totals.users == 0
+    {
         settings.refuse_common_passwords.0.get_or_insert(true);
     }
     settings
@@ -160,4 +165,38 @@ fn page<T, C>(
         next: items.last().filter(|_| more).map(cursor),
         items,
     }
+}
+
+/// At most `limit` bookings, oldest first, those newer than `after`.
+#[must_use]
+pub fn bookings_oldest(store: &dyn Store, after: BookingId, limit: usize) -> Vec<Booking> {
+    keys::BOOKING.list(store, Some(after), limit)
+}
+
+#[must_use]
+pub fn branding(store: &dyn Store) -> Branding {
+    keys::BRANDING.get_or_default(store)
+}
+
+#[must_use]
+pub fn image(store: &dyn Store, id: ImageId) -> Option<ImageRecord> {
+    keys::IMAGE.get(store, id)
+}
+
+/// `None` if the cluster stores its keys in clear.
+#[must_use]
+pub fn data_key(store: &dyn Store) -> Option<ActiveDataKey> {
+    keys::DATA_KEY.get(store)
+}
+
+/// The key that signs access tokens.
+#[must_use]
+pub fn newest_signing_key(store: &dyn Store) -> Option<SigningKey> {
+    keys::SIGNING_KEY.newest(store, None, 1).pop()
+}
+
+/// `None` before there is a webhook or a data key.
+#[must_use]
+pub fn webhook_key(store: &dyn Store) -> Option<Wrappable<KeySecret>> {
+    keys::WEBHOOK_KEY.get(store)
 }

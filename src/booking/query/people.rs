@@ -44,8 +44,10 @@ pub fn people(
 }
 
 fn presence(store: &dyn Store, desk: DeskId, taken: &Taken) -> Option<Presence> {
-    let booking = keys::booking::get(store, taken.booking).filter(|it| it.hold.is_none())?;
-    let user = keys::user::get(store, booking.occupant())?;
+    let booking = keys::BOOKING
+        .get(store, taken.booking)
+        .filter(|it| it.hold.is_none())?;
+    let user = keys::USER.get(store, booking.occupant())?;
     let is_shown = user.is_active() && user.privacy().show_on_plan;
     Some(Presence {
         name: user.display_name.filter(|_| is_shown)?,

@@ -49,7 +49,9 @@ impl<'a> PublicStore<'a> {
         {
             return is_private;
         }
-        let is_private = keys::space::get(self.under, space).is_some_and(|it| it.is_private());
+        let is_private = keys::SPACE
+            .get(self.under, space)
+            .is_some_and(|it| it.is_private());
         self.last.set(Some((space, is_private)));
         is_private
     }

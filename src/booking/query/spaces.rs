@@ -21,7 +21,7 @@ use crate::{
 };
 #[must_use]
 pub fn space(store: &dyn Store, id: SpaceId) -> Option<Space> {
-    keys::space::get(store, id)
+    keys::SPACE.get(store, id)
 }
 
 /// A desk's space, with the hours and rules of the desk's zone.
@@ -53,7 +53,7 @@ pub fn space_by_id_or_slug(store: &dyn Store, name: &str) -> Option<Space> {
 /// Parses `name` as a space id, whether or not that space exists, or else looks it up as a slug.
 #[must_use]
 pub fn space_id(store: &dyn Store, name: &str) -> Option<SpaceId> {
-    let by_slug = || keys::space_by_slug::get(store, &name.parse::<Slug>().ok()?);
+    let by_slug = || keys::SPACE_BY_SLUG.get(store, &name.parse::<Slug>().ok()?);
     name.parse().ok().or_else(by_slug)
 }
 
@@ -62,7 +62,7 @@ pub fn space_id(store: &dyn Store, name: &str) -> Option<SpaceId> {
 pub fn spaces(store: &dyn Store, after: Option<SpaceId>, limit: usize) -> Page<Space, SpaceId> {
     page(
         limit,
-        |limit| keys::space::list(store, after, limit),
+        |limit| keys::SPACE.list(store, after, limit),
         |space| space.id,
     )
 }
@@ -77,7 +77,7 @@ pub fn spaces_in_use(
     let list = |limit: usize| {
         let mut found = Vec::new();
         while found.len() < limit {
-            let more = keys::space::list(store, after, limit);
+            let more = keys::SPACE.list(store, after, limit);
             let is_last = more.len() < limit;
             after = more.last().map(|space| space.id);
             found.extend(more.into_iter().filter(|space| !space.is_archived()));
@@ -104,43 +104,43 @@ pub fn zone_rules_of_space(store: &dyn Store, space: SpaceId) -> BTreeMap<ZoneId
 
 #[must_use]
 pub fn hall(store: &dyn Store, id: HallId) -> Option<Hall> {
-    keys::hall::get(store, keys::hall_by_id::get(store, id)?, id)
+    keys::HALL.get(store, (keys::HALL_BY_ID.get(store, id)?, id))
 }
 
 /// The halls of a space, oldest first.
 #[must_use]
 pub fn halls(store: &dyn Store, space: SpaceId) -> Vec<Hall> {
-    keys::hall::of_space(store, space)
+    keys::HALL.all_of(store, space)
 }
 
 #[must_use]
 pub fn desk(store: &dyn Store, id: DeskId) -> Option<Desk> {
-    keys::desk::get(store, id)
+    keys::DESK.get(store, id)
 }
 
 /// Returns the code in a desk's QR code, or `None` before the cluster's first sign-in.
 #[must_use]
 pub fn desk_code(store: &dyn Store, desk: DeskId) -> Option<DeskCode> {
-    Some(DeskCode::of(&keys::check_in_secret::get(store)?, desk))
+    Some(DeskCode::of(&keys::CHECK_IN_SECRET.get(store)?, desk))
 }
 
 /// The desks of a space, hall by hall, the inactive ones included.
 #[must_use]
 pub fn desks_of_space(store: &dyn Store, space: SpaceId) -> Vec<Desk> {
-    let desks = keys::desk_of_space::of_space(store, space);
+    let desks = keys::DESK_OF_SPACE.all_under(store, space);
     desks.into_iter().filter_map(|id| desk(store, id)).collect()
 }
 
 /// How many desks a space has, the inactive ones included.
 #[must_use]
 pub fn number_of_desks(store: &dyn Store, space: SpaceId) -> usize {
-    keys::desk_of_space::of_space(store, space).len()
+    keys::DESK_OF_SPACE.all_under(store, space).len()
 }
 
 /// The desks of a hall, the inactive ones included.
 #[must_use]
 pub fn desks_of_hall(store: &dyn Store, hall: &Hall) -> Vec<Desk> {
-    let desks = keys::desk_of_space::of_hall(store, hall.space, hall.id);
+    let desks = keys::DESK_OF_SPACE.all_of(store, (hall.space, hall.id));
     desks.into_iter().filter_map(|id| desk(store, id)).collect()
 }
 
@@ -223,7 +223,7 @@ pub fn blocked(store: &dyn Store, space: SpaceId) -> BTreeMap<DeskId, Vec<Blocke
 /// A block of a space.
 #[must_use]
 pub fn block(store: &dyn Store, space: SpaceId, id: BlockId) -> Option<Block> {
-    keys::block::get(store, space, id)
+    keys::BLOCK.get(store, (space, id))
 }
 
 /// The blocks of a space, oldest first, those included that ended not long ago; `after` is the last one of the page
@@ -237,7 +237,7 @@ pub fn blocks(
 ) -> Page<Block, BlockId> {
     page(
         limit,
-        |limit| keys::block::of_space(store, space, after, limit),
+        |limit| keys::BLOCK.list_of(store, space, after, limit),
         |block| block.id,
     )
 }
@@ -253,7 +253,9 @@ pub fn blocks_by_end(
 ) -> Page<Block, BlockCursor> {
     let after = after.unwrap_or((now, BlockId::from_number(u64::MAX)));
     let block = |id| {
-        keys::block::get(store, space, id).expect("the order of ends names blocks that are there")
+        keys::BLOCK
+            .get(store, (space, id))
+            .expect("the order of ends names blocks that are there")
     };
     page(
         limit,

@@ -59,17 +59,17 @@ impl SsoAccount {
 /// Identity providers, oldest first.
 #[must_use]
 pub fn providers(store: &dyn Store) -> Vec<Provider> {
-    keys::provider::all(store)
+    keys::PROVIDER.all(store)
 }
 
 #[must_use]
 pub fn provider(store: &dyn Store, id: ProviderId) -> Option<Provider> {
-    keys::provider::get(store, id)
+    keys::PROVIDER.get(store, id)
 }
 
 #[must_use]
 pub fn client_secret(store: &dyn Store, id: ProviderId) -> Option<Wrappable<PrivateKey>> {
-    keys::client_secret::get(store, id)
+    keys::CLIENT_SECRET.get(store, id)
 }
 
 #[must_use]
@@ -95,7 +95,7 @@ pub fn sso_account(
     let email = vouched_address(store, &provider, assertion);
     let active = |user: User| user.is_active().then_some(user).ok_or(Denial::Suspended);
     let linked = keys::user_by_identity::get(store, &settings.issuer, &assertion.subject);
-    if let Some(user) = linked.and_then(|id| keys::user::get(store, id)) {
+    if let Some(user) = linked.and_then(|id| keys::USER.get(store, id)) {
         // A list of domains also excludes users whose address is no longer in one of them.
         if !settings.domains.is_empty() {
             email?;
@@ -116,7 +116,7 @@ pub fn sso_account(
             is_unproven: !is_proven,
         });
     }
-    let mut invites = keys::invite::list(store, None, MAX_INVITES).into_iter();
+    let mut invites = keys::INVITE.list(store, None, MAX_INVITES).into_iter();
     let invite = invites.rfind(|invite| invite.email.is_some() && invite.admits(&email, now));
     if invite.is_none() && !settings.create_accounts {
         return Err(Denial::NoAccount);

@@ -15,14 +15,14 @@ pub(crate) fn session_limit(store: &dyn Store, session: &Session) -> Option<Inst
     let ends_at = |settings: &ProviderSettings| settings.sign_in_ends_at(session.created_at);
     if let Some(id) = session.provider.0 {
         // Deleting the provider extends no session.
-        let provider = keys::provider::get(store, id);
+        let provider = keys::PROVIDER.get(store, id);
         return Some(provider.map_or(session.expires_at, |it| ends_at(&it.settings)));
     }
     // Sessions of older formats do not name their provider. If no password works, only a provider can vouch for the user.
     let linked = last_sign_ins(store, session.user);
     let limit = linked.iter().map(|(settings, _)| ends_at(settings)).max()?;
     let can_use_password =
-        super::allows_passwords(store) && keys::credential::get(store, session.user).is_some();
+        super::allows_passwords(store) && keys::CREDENTIAL.get(store, session.user).is_some();
     (!can_use_password).then_some(limit)
 }
 
@@ -42,7 +42,7 @@ fn last_sign_ins(store: &dyn Store, user: UserId) -> Vec<(ProviderSettings, Inst
     if identities.is_empty() {
         return Vec::new();
     }
-    let providers = keys::provider::all(store).into_iter();
+    let providers = keys::PROVIDER.all(store).into_iter();
     let linked = providers.filter_map(|provider| {
         let identity = identities
             .iter()

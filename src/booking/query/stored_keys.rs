@@ -12,12 +12,12 @@ use crate::{
 /// The value at one place.
 pub(crate) fn stored_key(store: &dyn Store, place: KeyPlace) -> Option<Wrappable<PrivateKey>> {
     Some(match place {
-        KeyPlace::WebhookKey => keys::webhook_key::get(store)?.untyped(),
+        KeyPlace::WebhookKey => keys::WEBHOOK_KEY.get(store)?.untyped(),
         KeyPlace::AcmeAccount => keys::acme::account(store)?.credentials,
         KeyPlace::AcmeCertificate => keys::acme::certificate(store)?.key,
-        KeyPlace::SigningKey(id) => keys::signing_key::get(store, id)?.secret.untyped(),
-        KeyPlace::SecondFactor(user) => keys::second_factor::get(store, user)?.secret.untyped(),
-        KeyPlace::ClientSecret(provider) => keys::client_secret::get(store, provider)?,
+        KeyPlace::SigningKey(id) => keys::SIGNING_KEY.get(store, id)?.secret.untyped(),
+        KeyPlace::SecondFactor(user) => keys::SECOND_FACTOR.get(store, user)?.secret.untyped(),
+        KeyPlace::ClientSecret(provider) => keys::CLIENT_SECRET.get(store, provider)?,
         KeyPlace::ConfigSecret(_, secret) => {
             Wrappable::Wrapped(keys::cluster_config::secret(store, secret)?)
         }
@@ -41,7 +41,8 @@ pub fn stored_keys(
         KeyPlace::AcmeCertificate,
     ];
     let single = single.map(|place| Some((place, stored_key(store, place)?)));
-    let clients = keys::provider::all(store)
+    let clients = keys::PROVIDER
+        .all(store)
         .into_iter()
         .filter_map(|provider| {
             let place = KeyPlace::ClientSecret(provider.id);
@@ -49,8 +50,10 @@ pub fn stored_keys(
         });
     let config = ConfigSecret::ALL.map(|secret| KeyPlace::ConfigSecret(Since, secret));
     let config = config.map(|place| Some((place, stored_key(store, place)?)));
-    let signing = keys::signing_key::all(store).into_iter();
-    let factors = keys::second_factor::list(store, last_user, limit).into_iter();
+    let signing = keys::SIGNING_KEY.all(store).into_iter();
+    let factors = keys::SECOND_FACTOR
+        .entries(store, last_user, limit)
+        .into_iter();
     let all = single
         .into_iter()
         .flatten()

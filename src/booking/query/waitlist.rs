@@ -22,21 +22,21 @@ pub struct Waiting {
 /// Returns a user's waitlist entries, oldest first. A user has only a few.
 #[must_use]
 pub fn waits_of_user(store: &dyn Store, user: UserId) -> Vec<Waiting> {
-    let ids = keys::wait_of_user::all(store, user).into_iter();
-    ids.filter_map(|(id, _)| waiting(store, keys::wait::get(store, id)?))
+    let ids = keys::WAIT_OF_USER.all_entries_of(store, user).into_iter();
+    ids.filter_map(|(id, _)| waiting(store, keys::WAIT.get(store, id)?))
         .collect()
 }
 
 #[must_use]
 pub fn wait(store: &dyn Store, id: WaitId) -> Option<Waiting> {
-    waiting(store, keys::wait::get(store, id)?)
+    waiting(store, keys::WAIT.get(store, id)?)
 }
 
 /// An entry with its place; `None` where this state does not know its space.
 #[must_use]
 pub fn waiting(store: &dyn Store, wait: Wait) -> Option<Waiting> {
-    let space = keys::space::get(store, wait.space)?;
-    let zone_of = |desk: DeskId| keys::desk::get(store, desk)?.zone;
+    let space = keys::SPACE.get(store, wait.space)?;
+    let zone_of = |desk: DeskId| keys::DESK.get(store, desk)?.zone;
     let competes = |listed: &Listed| {
         let overlaps = listed.interval.overlaps(wait.placements.interval());
         overlaps && listed.wanted.competes(&wait.wanted, zone_of)
@@ -62,14 +62,14 @@ pub fn outdated_lists(store: &dyn Store) -> Vec<SpaceId> {
 /// Returns the first waitlist entries of a space that need a new placement, few enough for one command. The list may be empty.
 #[must_use]
 pub fn outdated_waits(store: &dyn Store, space: SpaceId) -> Option<(Space, Vec<Wait>)> {
-    let space = keys::space::get(store, space)?;
+    let space = keys::SPACE.get(store, space)?;
     let list = keys::wait_of_space::after(store, space.id, None, MAX_WAITS_PER_SPACE);
     let is_outdated = |listed: &Listed| listed.revision != space.schedule_revision;
     let waits = list
         .into_iter()
         .filter(|(_, listed)| is_outdated(listed))
         .take(MAX_RESOLVED)
-        .filter_map(|(id, _)| keys::wait::get(store, id))
+        .filter_map(|(id, _)| keys::WAIT.get(store, id))
         .collect();
     Some((space, waits))
 }

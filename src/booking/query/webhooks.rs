@@ -11,7 +11,7 @@ use crate::{
 /// All webhooks, oldest first.
 #[must_use]
 pub fn webhooks(store: &dyn Store) -> Vec<Webhook> {
-    keys::webhook::list(store, None, MAX_WEBHOOKS)
+    keys::WEBHOOK.list(store, None, MAX_WEBHOOKS)
 }
 
 /// Webhooks, oldest first; `after` is the last one of the page before.
@@ -23,12 +23,12 @@ pub fn webhooks_page(
 ) -> Page<Webhook, WebhookId> {
     page(
         limit,
-        |limit| keys::webhook::list(store, after, limit),
+        |limit| keys::WEBHOOK.list(store, after, limit),
         |webhook| webhook.id,
     )
 }
 
 #[must_use]
 pub fn webhook(store: &dyn Store, id: WebhookId) -> Option<Webhook> {
-    keys::webhook::get(store, id)
+    keys::WEBHOOK.get(store, id)
 }

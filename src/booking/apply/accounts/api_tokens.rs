@@ -56,8 +56,8 @@ impl Entry<'_> {
             created_at: self.now(),
             expires_at: self.now().plus_ms(made.ttl_ms),
         };
-        keys::api_token_of_user::put(self.store, user, token.id);
-        keys::api_token::put(self.store, &token);
+        keys::API_TOKEN_OF_USER.insert(self.store, (user, token.id));
+        keys::API_TOKEN.save(self.store, &token);
         self.note(Identity::TokenMade {
             user,
             token: token.id,
@@ -71,7 +71,9 @@ impl Entry<'_> {
         id: ApiTokenId,
     ) -> Result<Outcome, Refusal> {
         self.account(user)?;
-        let token = keys::api_token::get(self.store, id).filter(|token| token.user == user);
+        let token = keys::API_TOKEN
+            .get(self.store, id)
+            .filter(|token| token.user == user);
         self.drop_api_token(&token.ok_or(Refusal::NotFound(Kind::ApiToken))?);
         Ok(Outcome::Done)
     }
@@ -83,15 +85,15 @@ impl Entry<'_> {
     }
 
     pub(in crate::apply) fn api_tokens(&self, user: UserId) -> Vec<ApiToken> {
-        let ids = keys::api_token_of_user::all(self.store, user).into_iter();
-        let read = |id| keys::api_token::get(self.store, id);
+        let ids = keys::API_TOKEN_OF_USER.all_of(self.store, user).into_iter();
+        let read = |id| keys::API_TOKEN.get(self.store, id);
         ids.map(|id| read(id).expect("the index of a user's tokens names them"))
             .collect()
     }
 
     pub(in crate::apply) fn drop_api_token(&mut self, token: &ApiToken) {
-        keys::api_token_of_user::delete(self.store, token.user, token.id);
-        keys::api_token::delete(self.store, token.id);
+        keys::API_TOKEN_OF_USER.remove(self.store, (token.user, token.id));
+        keys::API_TOKEN.delete(self.store, token.id);
         self.note(Identity::TokenRevoked {
             user: token.user,
             token: token.id,

@@ -29,7 +29,7 @@ impl Entry<'_> {
         }
         let own = query::copied_invitations(self.store, user, self.actor);
         if own.iter().all(|(known, _)| *known != hash) {
-            check_unknown(keys::one_time_token::get(self.store, hash).is_some())?;
+            check_unknown(keys::ONE_TIME_TOKEN.get(self.store, hash).is_some())?;
             self.add_copied_invitation(user, hash, expires_at);
         }
         self.note(Identity::InvitationCopied { user });
@@ -39,8 +39,10 @@ impl Entry<'_> {
     fn add_copied_invitation(&mut self, user: UserId, hash: TokenHash, expires_at: Instant) {
         let copier = match self.actor {
             Actor::Member(user) => {
-                let term = keys::admin_term::get(self.store, user).unwrap_or(self.stamp.index);
-                keys::admin_term::put(self.store, user, term);
+                let term = keys::ADMIN_TERM
+                    .get(self.store, user)
+                    .unwrap_or(self.stamp.index);
+                keys::ADMIN_TERM.put(self.store, user, &term);
                 Copier::Admin { user, term }
             }
             Actor::Operator | Actor::System => Copier::Operator,
@@ -51,22 +53,26 @@ impl Entry<'_> {
             expires_at,
             copied_by: Added(Some(copier)),
         };
-        keys::one_time_token::put(self.store, hash, &token);
-        let mut hashes = keys::copied_invitation::get(self.store, user);
+        keys::ONE_TIME_TOKEN.put(self.store, hash, &token);
+        let mut hashes = keys::COPIED_INVITATION
+            .get(self.store, user)
+            .unwrap_or_default();
         if hashes.len() >= MAX_COPIED_INVITATIONS {
-            keys::one_time_token::delete(self.store, hashes.remove(0));
+            keys::ONE_TIME_TOKEN.delete(self.store, hashes.remove(0));
         }
         hashes.push(hash);
-        keys::copied_invitation::put(self.store, user, &hashes);
+        keys::COPIED_INVITATION.put(self.store, user, &hashes);
     }
 
     pub(super) fn forget_copied_invitations(&mut self, user: UserId) {
-        let hashes = keys::copied_invitation::get(self.store, user);
+        let hashes = keys::COPIED_INVITATION
+            .get(self.store, user)
+            .unwrap_or_default();
         for hash in &hashes {
-            keys::one_time_token::delete(self.store, *hash);
+            keys::ONE_TIME_TOKEN.delete(self.store, *hash);
         }
         if !hashes.is_empty() {
-            keys::copied_invitation::delete(self.store, user);
+            keys::COPIED_INVITATION.delete(self.store, user);
         }
     }
 }

@@ -28,8 +28,9 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
         self.require_passwords()?;
-        let user = keys::user_by_email::get(self.store, email)
-            .and_then(|id| keys::user::get(self.store, id))
+        let user = keys::USER_BY_EMAIL
+            .get(self.store, email)
+            .and_then(|id| keys::USER.get(self.store, id))
             .filter(crate::accounts::account::User::is_active);
         match user {
             Some(user) => self.note_email(user.id, Purpose::PasswordReset, hash),
@@ -88,19 +89,24 @@ impl Entry<'_> {
     /// person may have registered it.
     pub(super) fn revoke_unproven_access(&mut self, user: UserId) {
         self.drop_sessions_of(user, None);
-        let proven = keys::user::get(self.store, user).and_then(|user| user.email_verified_at);
+        let proven = keys::USER
+            .get(self.store, user)
+            .and_then(|user| user.email_verified_at);
         let is_older = |made: Instant| proven.is_none_or(|proven| made < proven);
         for token in self.api_tokens(user) {
             if is_older(token.created_at) {
                 self.drop_api_token(&token);
             }
         }
-        let factor = keys::second_factor::get(self.store, user);
+        let factor = keys::SECOND_FACTOR.get(self.store, user);
         if proven.is_none() && factor.is_some_and(|factor| factor.confirmed_at.is_some()) {
-            keys::second_factor::delete(self.store, user);
+            keys::SECOND_FACTOR.delete(self.store, user);
             self.note(Identity::SecondFactorOff { user });
         }
-        if keys::feed::get(self.store, user).is_some_and(|feed| is_older(feed.created_at)) {
+        if keys::FEED
+            .get(self.store, user)
+            .is_some_and(|feed| is_older(feed.created_at))
+        {
             self.drop_feed(user);
         }
     }
@@ -114,10 +120,11 @@ impl Entry<'_> {
 
     /// The user of a token that is still valid.
     fn owner(&self, token: TokenHash, purpose: Purpose) -> Result<UserId, Refusal> {
-        let known = keys::one_time_token::get(self.store, token)
+        let known = keys::ONE_TIME_TOKEN
+            .get(self.store, token)
             .filter(|known| known.purpose == purpose && known.expires_at > self.now())
             .filter(|known| query::is_backed_by_its_maker(self.store, known))
-            .and_then(|known| keys::user::get(self.store, known.user))
+            .and_then(|known| keys::USER.get(self.store, known.user))
             .filter(crate::accounts::account::User::is_active);
         known.map(|user| user.id).ok_or(Refusal::TokenInvalid)
     }
@@ -138,7 +145,7 @@ impl Entry<'_> {
         hash: TokenHash,
         expires_at: Instant,
     ) -> Result<Outcome, Refusal> {
-        check_unknown(keys::one_time_token::get(self.store, hash).is_some())?;
+        check_unknown(keys::ONE_TIME_TOKEN.get(self.store, hash).is_some())?;
         self.forget_emailed_token(user, purpose);
         let token = OneTimeToken {
             user,
@@ -146,8 +153,8 @@ impl Entry<'_> {
             expires_at,
             copied_by: Added(None),
         };
-        keys::one_time_token::put(self.store, hash, &token);
-        keys::one_time_token_of_user::put(self.store, user, purpose, hash);
+        keys::ONE_TIME_TOKEN.put(self.store, hash, &token);
+        keys::ONE_TIME_TOKEN_OF_USER.put(self.store, (user, purpose), &hash);
         Ok(Outcome::OneTimeToken { user, expires_at })
     }
 
@@ -160,9 +167,9 @@ impl Entry<'_> {
     }
 
     fn forget_emailed_token(&mut self, user: UserId, purpose: Purpose) {
-        if let Some(hash) = keys::one_time_token_of_user::get(self.store, user, purpose) {
-            keys::one_time_token::delete(self.store, hash);
-            keys::one_time_token_of_user::delete(self.store, user, purpose);
+        if let Some(hash) = keys::ONE_TIME_TOKEN_OF_USER.get(self.store, (user, purpose)) {
+            keys::ONE_TIME_TOKEN.delete(self.store, hash);
+            keys::ONE_TIME_TOKEN_OF_USER.delete(self.store, (user, purpose));
         }
     }
 
@@ -175,7 +182,9 @@ impl Entry<'_> {
 
     pub(super) fn mark_verified(&mut self, user: UserId) {
         self.forget_email(user, Purpose::EmailVerification);
-        let mut user = keys::user::get(self.store, user).expect("accounts are never removed");
+        let mut user = keys::USER
+            .get(self.store, user)
+            .expect("accounts are never removed");
         if user.email_verified_at.is_none() {
             user.email_verified_at = Some(self.now());
             self.save_user(&mut user);

@@ -38,8 +38,8 @@ impl Entry<'_> {
             Actor::Member(user) => Some(user),
             Actor::Operator | Actor::System => None,
         };
-        check_unknown(keys::invite_by_hash::get(self.store, hash).is_some())?;
-        let all = keys::invite::list(self.store, None, MAX_INVITES);
+        check_unknown(keys::INVITE_BY_HASH.get(self.store, hash).is_some())?;
+        let all = keys::INVITE.list(self.store, None, MAX_INVITES);
         let is_old = |invite: &&Invite| {
             let ended = invite.used.map_or(invite.expires_at, |used| used.at);
             self.now().ms_since(ended) > INVITE_RETENTION_MS
@@ -61,8 +61,8 @@ impl Entry<'_> {
             expires_at: self.now().plus_ms(ttl_ms),
             used: None,
         };
-        keys::invite_by_hash::put(self.store, hash, invite.id);
-        keys::invite::put(self.store, &invite);
+        keys::INVITE_BY_HASH.put(self.store, hash, &invite.id);
+        keys::INVITE.save(self.store, &invite);
         self.note(Identity::InviteMade {
             invite: invite.id,
             role,
@@ -72,14 +72,16 @@ impl Entry<'_> {
 
     pub(in crate::apply) fn delete_invite(&mut self, id: InviteId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let invite = keys::invite::get(self.store, id).ok_or(Refusal::NotFound(Kind::Invite))?;
+        let invite = keys::INVITE
+            .get(self.store, id)
+            .ok_or(Refusal::NotFound(Kind::Invite))?;
         self.forget_invite(&invite);
         Ok(Outcome::Done)
     }
 
     fn forget_invite(&mut self, invite: &Invite) {
-        keys::invite_by_hash::delete(self.store, invite.token_hash);
-        keys::invite::delete(self.store, invite.id);
+        keys::INVITE_BY_HASH.delete(self.store, invite.token_hash);
+        keys::INVITE.delete(self.store, invite.id);
         self.note(Identity::InviteRemoved { invite: invite.id });
     }
 
@@ -98,21 +100,21 @@ impl Entry<'_> {
 
     pub(in crate::apply) fn use_up(&mut self, mut invite: Invite, by: UserId) {
         invite.used = Some(Use { by, at: self.now() });
-        keys::invite::put(self.store, &invite);
+        keys::INVITE.save(self.store, &invite);
     }
 
     /// Revokes the access that a former administrator created and could still use: open invitations, copied links and webhooks.
     pub(in crate::apply) fn withdraw_access_made_by(&mut self, user: UserId) {
         self.withdraw_invitations_by(user);
         if format::ends_access_with_its_maker(self.stamp.format) {
-            keys::admin_term::delete(self.store, user);
+            keys::ADMIN_TERM.delete(self.store, user);
             self.pause_webhooks_of(user);
         }
     }
 
     /// Used invitations stay, as a record.
     fn withdraw_invitations_by(&mut self, user: UserId) {
-        for invite in keys::invite::list(self.store, None, MAX_INVITES) {
+        for invite in keys::INVITE.list(self.store, None, MAX_INVITES) {
             if invite.created_by == Some(user) && invite.used.is_none() {
                 self.forget_invite(&invite);
             }
@@ -121,7 +123,7 @@ impl Entry<'_> {
 
     /// Erases an address from all invitations.
     pub(in crate::apply) fn forget_invitations_of(&mut self, email: &Email) {
-        for invite in keys::invite::list(self.store, None, MAX_INVITES) {
+        for invite in keys::INVITE.list(self.store, None, MAX_INVITES) {
             if invite.email.as_ref() == Some(email) {
                 self.forget_invite(&invite);
             }

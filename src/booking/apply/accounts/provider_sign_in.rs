@@ -37,7 +37,7 @@ impl Entry<'_> {
         if let Some(user) = account.guarded_by_second_factor()
             && let Some(used) = self.check_second_factor(user.id, sign_in.factor)?
         {
-            keys::second_factor::put(self.store, user.id, &used);
+            keys::SECOND_FACTOR.put(self.store, user.id, &used);
         }
         let user = match account {
             SsoAccount::Linked(user) => {
@@ -90,13 +90,13 @@ impl Entry<'_> {
     /// Removes the account's credentials, so that a person who registered the address without verifying it keeps no access to
     /// the real owner's account.
     fn remove_credentials(&mut self, user: UserId) {
-        if keys::credential::get(self.store, user).is_some() {
-            keys::credential::delete(self.store, user);
+        if keys::CREDENTIAL.get(self.store, user).is_some() {
+            keys::CREDENTIAL.delete(self.store, user);
             self.note(Identity::PasswordRemoved { user });
         }
         self.revoke_unproven_access(user);
         // A second factor that was set up and not confirmed is known to the same person.
-        keys::second_factor::delete(self.store, user);
+        keys::SECOND_FACTOR.delete(self.store, user);
     }
 
     fn link(
@@ -144,12 +144,12 @@ impl Entry<'_> {
             return;
         };
         if user.email.as_ref() != Some(&identity.email)
-            || keys::user_by_email::get(self.store, new).is_some()
+            || keys::USER_BY_EMAIL.get(self.store, new).is_some()
         {
             return;
         }
-        keys::user_by_email::delete(self.store, &identity.email);
-        keys::user_by_email::put(self.store, new, user.id);
+        keys::USER_BY_EMAIL.delete(self.store, &identity.email);
+        keys::USER_BY_EMAIL.put(self.store, new, &user.id);
         self.forget_invitations_of(&identity.email);
         self.forget_emails_to(user.id);
         identity.email = new.clone();
@@ -165,13 +165,15 @@ impl Entry<'_> {
     }
 
     fn apply_claims(&mut self, id: UserId, assertion: &Assertion, other_admin: Option<UserId>) {
-        let mut user = keys::user::get(self.store, id).expect("accounts are never removed");
+        let mut user = keys::USER
+            .get(self.store, id)
+            .expect("accounts are never removed");
         let before = user.clone();
         if user.display_name.is_none() && assertion.name.is_some() {
             user.display_name.clone_from(&assertion.name);
             self.note(Identity::Renamed { user: id });
         }
-        let other_admin = other_admin.and_then(|other| keys::user::get(self.store, other));
+        let other_admin = other_admin.and_then(|other| keys::USER.get(self.store, other));
         let is_last_admin =
             user.is_admin() && !other_admin.is_some_and(|other| other.id != id && other.is_admin());
         if let Some(role) = assertion.role.map(|role| self.usable_role(role))

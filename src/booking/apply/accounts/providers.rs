@@ -34,7 +34,9 @@ impl Entry<'_> {
     }
 
     pub(super) fn provider(&self, id: ProviderId) -> Result<Provider, Refusal> {
-        keys::provider::get(self.store, id).ok_or(Refusal::NotFound(Kind::Provider))
+        keys::PROVIDER
+            .get(self.store, id)
+            .ok_or(Refusal::NotFound(Kind::Provider))
     }
 
     fn save_provider(
@@ -70,7 +72,7 @@ impl Entry<'_> {
                 }
             }
             None => Provider {
-                number: free_number(&keys::provider::all(self.store)).ok_or(full(MAX_PROVIDERS))?,
+                number: free_number(&keys::PROVIDER.all(self.store)).ok_or(full(MAX_PROVIDERS))?,
                 id: ProviderId::assigned(self.stamp.index, self.ordinal()),
                 settings,
                 has_client_secret: false,
@@ -80,11 +82,11 @@ impl Entry<'_> {
         if let Some(secret) = client_secret {
             provider.has_client_secret = secret.is_some();
             match secret {
-                Some(secret) => keys::client_secret::put(self.store, provider.id, &secret),
-                None => keys::client_secret::delete(self.store, provider.id),
+                Some(secret) => keys::CLIENT_SECRET.put(self.store, provider.id, &secret),
+                None => keys::CLIENT_SECRET.delete(self.store, provider.id),
             }
         }
-        keys::provider::put(self.store, &provider);
+        keys::PROVIDER.save(self.store, &provider);
         self.note(Identity::ProviderSaved {
             provider: provider.id,
         });
@@ -94,18 +96,18 @@ impl Entry<'_> {
     fn delete_provider(&mut self, provider: ProviderId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         self.provider(provider)?;
-        if keys::passwords_off::get(self.store) && keys::provider::all(self.store).len() == 1 {
+        if keys::passwords_off::get(self.store) && keys::PROVIDER.all(self.store).len() == 1 {
             return Err(Refusal::ProviderNeeded);
         }
-        keys::provider::delete(self.store, provider);
-        keys::client_secret::delete(self.store, provider);
+        keys::PROVIDER.delete(self.store, provider);
+        keys::CLIENT_SECRET.delete(self.store, provider);
         self.note(Identity::ProviderDeleted { provider });
         Ok(Outcome::Done)
     }
 
     fn allow_passwords(&mut self, allowed: bool) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        if !allowed && keys::provider::all(self.store).is_empty() {
+        if !allowed && keys::PROVIDER.all(self.store).is_empty() {
             return Err(Refusal::ProviderNeeded);
         }
         if keys::passwords_off::get(self.store) == allowed {

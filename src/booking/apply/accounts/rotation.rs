@@ -26,7 +26,7 @@ const MAX_INSTALLED_SIGNING_KEYS: usize = 8;
 pub(super) fn check_wrapping<T>(store: &dyn Store, value: &Wrappable<T>) -> Result<(), Refusal> {
     match value {
         Wrappable::Wrapped(wrapped) => check_wrapped(store, wrapped),
-        Wrappable::Clear(_) if keys::data_key::get(store).is_none() => Ok(()),
+        Wrappable::Clear(_) if keys::DATA_KEY.get(store).is_none() => Ok(()),
         Wrappable::Clear(_) => Err(Refusal::DataKeyChanged),
     }
 }
@@ -35,7 +35,9 @@ pub(in crate::apply) fn check_wrapped(store: &dyn Store, wrapped: &Wrapped) -> R
     if wrapped.bytes.len() > MAX_WRAPPED_BYTES {
         return Err(Refusal::BadCommand);
     }
-    let is_active = keys::data_key::get(store).is_some_and(|active| active.id == wrapped.key);
+    let is_active = keys::DATA_KEY
+        .get(store)
+        .is_some_and(|active| active.id == wrapped.key);
     is_active.then_some(()).ok_or(Refusal::DataKeyChanged)
 }
 
@@ -46,7 +48,10 @@ impl Entry<'_> {
         replaces: Option<KeyId>,
     ) -> Result<Outcome, Refusal> {
         self.refuse_members()?;
-        let current = keys::signing_key::newest(self.store).map(|key| key.id);
+        let current = keys::SIGNING_KEY
+            .newest(self.store, None, 1)
+            .pop()
+            .map(|key| key.id);
         if let Some(current) = current.filter(|current| Some(*current) != replaces) {
             return Ok(Outcome::SigningKey(current));
         }
@@ -69,12 +74,12 @@ impl Entry<'_> {
                 return Ok(self.add_signing_key(secret, MAX_SIGNING_KEYS));
             }
             RotationCommand::DeskCodes { secret } => {
-                keys::check_in_secret::put(self.store, &secret);
+                keys::CHECK_IN_SECRET.put(self.store, &secret);
                 self.note(Identity::DeskCodesRotated);
             }
             RotationCommand::WebhookKey { key } => {
                 check_wrapping(self.store, &key)?;
-                keys::webhook_key::put(self.store, &key);
+                keys::WEBHOOK_KEY.put(self.store, &key);
                 self.note(Identity::WebhookKeyRotated);
             }
             RotationCommand::DataKey {
@@ -83,7 +88,7 @@ impl Entry<'_> {
                 desk_secret,
                 only_if_new,
             } => {
-                return match keys::signing_key::newest(self.store) {
+                return match keys::SIGNING_KEY.newest(self.store, None, 1).pop() {
                     Some(current) if only_if_new => Ok(Outcome::SigningKey(current.id)),
                     _ => self.activate_data_key(signing_key, webhook_key, &desk_secret),
                 };
@@ -109,18 +114,18 @@ impl Entry<'_> {
     }
 
     fn add_signing_key(&mut self, secret: Wrappable<KeySecret>, max_keys: usize) -> Outcome {
-        let mut present = keys::signing_key::all(self.store);
+        let mut present = keys::SIGNING_KEY.all(self.store);
         if let Some(old) = present.last_mut() {
             old.retired_at = Some(self.now());
-            keys::signing_key::put(self.store, old);
+            keys::SIGNING_KEY.save(self.store, old);
         }
         if present.len() >= max_keys {
-            keys::signing_key::delete(self.store, present[0].id);
+            keys::SIGNING_KEY.delete(self.store, present[0].id);
         }
         if let Wrappable::Clear(secret) = &secret
-            && keys::check_in_secret::get(self.store).is_none()
+            && keys::CHECK_IN_SECRET.get(self.store).is_none()
         {
-            keys::check_in_secret::put(self.store, &desk_code::secret_from(secret));
+            keys::CHECK_IN_SECRET.put(self.store, &desk_code::secret_from(secret));
         }
         let id = KeyId::assigned(self.stamp.index, self.ordinal());
         let key = SigningKey {
@@ -130,16 +135,16 @@ impl Entry<'_> {
             retired_at: None,
             revoked_at: Added(None),
         };
-        keys::signing_key::put(self.store, &key);
+        keys::SIGNING_KEY.save(self.store, &key);
         self.note(Identity::SigningKeyInstalled { key: id });
         Outcome::SigningKey(id)
     }
 
     fn revoke_signing_keys(&mut self) {
-        for mut key in keys::signing_key::all(self.store) {
+        for mut key in keys::SIGNING_KEY.all(self.store) {
             if !key.is_revoked() {
                 key.revoked_at = Added(Some(self.now()));
-                keys::signing_key::put(self.store, &key);
+                keys::SIGNING_KEY.save(self.store, &key);
             }
         }
         self.note(Identity::AccessTokensRevoked);
@@ -156,14 +161,16 @@ impl Entry<'_> {
         if webhook_key.key != id || longest > MAX_WRAPPED_BYTES {
             return Err(Refusal::BadCommand);
         }
-        let before = keys::data_key::get(self.store).map_or(0, |active| active.generation);
+        let before = keys::DATA_KEY
+            .get(self.store)
+            .map_or(0, |active| active.generation);
         let generation = before.saturating_add(1);
-        keys::data_key::put(self.store, ActiveDataKey { id, generation });
-        if keys::webhook_key::get(self.store).is_none() {
-            keys::webhook_key::put(self.store, &Wrappable::Wrapped(webhook_key));
+        keys::DATA_KEY.put(self.store, &ActiveDataKey { id, generation });
+        if keys::WEBHOOK_KEY.get(self.store).is_none() {
+            keys::WEBHOOK_KEY.put(self.store, &Wrappable::Wrapped(webhook_key));
         }
-        if keys::check_in_secret::get(self.store).is_none() {
-            keys::check_in_secret::put(self.store, desk_secret);
+        if keys::CHECK_IN_SECRET.get(self.store).is_none() {
+            keys::CHECK_IN_SECRET.put(self.store, desk_secret);
         }
         self.note(Identity::DataKeyInstalled);
         Ok(self.add_signing_key(Wrappable::Wrapped(signing_key), MAX_SIGNING_KEYS))
@@ -176,19 +183,19 @@ impl Entry<'_> {
             return;
         }
         let record = match place {
-            KeyPlace::WebhookKey => return keys::webhook_key::put(store, &Wrappable::Wrapped(new)),
+            KeyPlace::WebhookKey => return keys::WEBHOOK_KEY.put(store, &Wrappable::Wrapped(new)),
             KeyPlace::SigningKey(id) => {
-                let mut key = keys::signing_key::get(store, id).expect(FOUND);
+                let mut key = keys::SIGNING_KEY.get(store, id).expect(FOUND);
                 key.secret = Wrappable::Wrapped(new);
-                return keys::signing_key::put(store, &key);
+                return keys::SIGNING_KEY.save(store, &key);
             }
             KeyPlace::SecondFactor(user) => {
-                let mut factor = keys::second_factor::get(store, user).expect(FOUND);
+                let mut factor = keys::SECOND_FACTOR.get(store, user).expect(FOUND);
                 factor.secret = Wrappable::Wrapped(new);
-                return keys::second_factor::put(store, user, &factor);
+                return keys::SECOND_FACTOR.put(store, user, &factor);
             }
             KeyPlace::ClientSecret(id) => {
-                return keys::client_secret::put(store, id, &Wrappable::Wrapped(new));
+                return keys::CLIENT_SECRET.put(store, id, &Wrappable::Wrapped(new));
             }
             KeyPlace::ConfigSecret(_, secret) => {
                 return keys::cluster_config::set_secret(store, secret, Some(&new));

@@ -23,7 +23,7 @@ impl Entry<'_> {
         secret: Wrappable<TotpSecret>,
     ) -> Result<Outcome, Refusal> {
         self.require_oneself(user)?;
-        let old = keys::second_factor::get(self.store, user);
+        let old = keys::SECOND_FACTOR.get(self.store, user);
         if old.is_some_and(|old| old.confirmed_at.is_some()) {
             return Err(Refusal::SecondFactorOn);
         }
@@ -35,7 +35,7 @@ impl Entry<'_> {
             last_step: 0,
             recovery: Vec::new(),
         };
-        keys::second_factor::put(self.store, user, &factor);
+        keys::SECOND_FACTOR.put(self.store, user, &factor);
         Ok(Outcome::SecondFactor { made: factor.made })
     }
 
@@ -49,7 +49,7 @@ impl Entry<'_> {
         if !(1..=MAX_RECOVERY_CODES).contains(&recovery.len()) {
             return Err(Refusal::Invalid(Invalid::RecoveryCodes));
         }
-        let factor = keys::second_factor::get(self.store, user);
+        let factor = keys::SECOND_FACTOR.get(self.store, user);
         let factor = factor.ok_or(Refusal::NotFound(Kind::SecondFactor))?;
         if factor.confirmed_at.is_some() {
             return Err(Refusal::SecondFactorOn);
@@ -61,7 +61,7 @@ impl Entry<'_> {
             recovery,
             ..used.ok_or(Refusal::CodeRejected)?
         };
-        keys::second_factor::put(self.store, user, &factor);
+        keys::SECOND_FACTOR.put(self.store, user, &factor);
         self.note(Identity::SecondFactorOn { user });
         Ok(Outcome::SecondFactor { made })
     }
@@ -77,13 +77,13 @@ impl Entry<'_> {
                 && session.expires_at > self.now()
                 && self.now().ms_since(session.created_at) <= FRESH_SIGN_IN_MS
         };
-        let session = session.and_then(|id| keys::session::get(self.store, id));
+        let session = session.and_then(|id| keys::SESSION.get(self.store, id));
         if self.actor == Actor::Member(user) && !session.is_some_and(is_fresh) {
             return Err(Refusal::SignInTooOld);
         }
-        let factor = keys::second_factor::get(self.store, user);
+        let factor = keys::SECOND_FACTOR.get(self.store, user);
         let factor = factor.ok_or(Refusal::NotFound(Kind::SecondFactor))?;
-        keys::second_factor::delete(self.store, user);
+        keys::SECOND_FACTOR.delete(self.store, user);
         if factor.confirmed_at.is_some() {
             self.note(Identity::SecondFactorOff { user });
         }
@@ -96,7 +96,7 @@ impl Entry<'_> {
         user: UserId,
         proof: Option<FactorProof>,
     ) -> Result<Option<SecondFactor>, Refusal> {
-        let factor = keys::second_factor::get(self.store, user);
+        let factor = keys::SECOND_FACTOR.get(self.store, user);
         let Some(factor) = factor.filter(|factor| factor.confirmed_at.is_some()) else {
             return Ok(None);
         };

@@ -45,12 +45,12 @@ impl Entry<'_> {
         }
         self.require_passwords()?;
         check_ttl(ttl_ms)?;
-        let credential = keys::credential::get(self.store, user);
+        let credential = keys::CREDENTIAL.get(self.store, user);
         let current = credential.ok_or(Refusal::Forbidden)?.version;
         check_version(Some(credential_version), current)?;
         check_new_session(self.store, refresh_token_hash, ttl_ms)?;
         if let Some(used) = self.check_second_factor(user, factor)? {
-            keys::second_factor::put(self.store, user, &used);
+            keys::SECOND_FACTOR.put(self.store, user, &used);
         }
         Ok(self.add_session(user, refresh_token_hash, ttl_ms, label, None))
     }
@@ -77,7 +77,7 @@ impl Entry<'_> {
             ),
         };
         session.expires_at = self.session_expiry(&session, ttl_ms);
-        keys::session_of_user::put(self.store, user, session.id);
+        keys::SESSION_OF_USER.insert(self.store, (user, session.id));
         keys::session_by_token::put(self.store, refresh_token_hash, session.id);
         self.note(Identity::SessionOpened {
             user,
@@ -95,7 +95,7 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         check_ttl(ttl_ms)?;
         let mut session = keys::session_by_token::get(self.store, old)
-            .and_then(|id| keys::session::get(self.store, id))
+            .and_then(|id| keys::SESSION.get(self.store, id))
             .filter(|session| session.expires_at > self.now())
             .ok_or(Refusal::SessionUnknown)?;
         if session.refresh_token_hash != old {
@@ -128,7 +128,7 @@ impl Entry<'_> {
 
     pub(in crate::apply) fn close_session(&mut self, id: SessionId) -> Result<Outcome, Refusal> {
         let authority = self.authority()?;
-        if let Some(session) = keys::session::get(self.store, id) {
+        if let Some(session) = keys::SESSION.get(self.store, id) {
             if !authority.covers(session.user) {
                 return Err(Refusal::NotFound(Kind::Session));
             }
@@ -148,7 +148,7 @@ impl Entry<'_> {
 
     /// Closes a user's sessions, except one.
     pub(in crate::apply) fn drop_sessions_of(&mut self, user: UserId, keep: Option<SessionId>) {
-        for id in keys::session_of_user::all(self.store, user) {
+        for id in keys::SESSION_OF_USER.all_of(self.store, user) {
             if Some(id) != keep {
                 self.drop_session_by_id(id);
             }
@@ -156,14 +156,14 @@ impl Entry<'_> {
     }
 
     fn make_room_for_session(&mut self, user: UserId) {
-        let open = keys::session_of_user::all(self.store, user);
+        let open = keys::SESSION_OF_USER.all_of(self.store, user);
         let too_many = (open.len() + 1).saturating_sub(MAX_SESSIONS_PER_USER);
         for (at, id) in open
             .into_iter()
             .take(SWEPT_SESSIONS.max(too_many))
             .enumerate()
         {
-            let session = keys::session::get(self.store, id);
+            let session = keys::SESSION.get(self.store, id);
             let expired = session.is_some_and(|session| session.expires_at <= self.now());
             if at < too_many || expired {
                 self.drop_session_by_id(id);
@@ -172,14 +172,14 @@ impl Entry<'_> {
     }
 
     fn drop_session_by_id(&mut self, id: SessionId) {
-        let session = keys::session::get(self.store, id);
+        let session = keys::SESSION.get(self.store, id);
         self.drop_session(&session.expect("the index of a user's sessions names them"));
     }
 
     fn drop_session(&mut self, session: &Session) {
         keys::session_by_token::delete(self.store, session.refresh_token_hash);
-        keys::session_of_user::delete(self.store, session.user, session.id);
-        keys::session::delete(self.store, session.id);
+        keys::SESSION_OF_USER.remove(self.store, (session.user, session.id));
+        keys::SESSION.delete(self.store, session.id);
         self.note(Identity::SessionClosed {
             user: session.user,
             session: session.id,
@@ -188,7 +188,7 @@ impl Entry<'_> {
     }
 
     fn save_session(&mut self, session: &Session) -> Outcome {
-        keys::session::put(self.store, session);
+        keys::SESSION.save(self.store, session);
         Outcome::Session {
             id: session.id,
             user: session.user,

@@ -34,7 +34,7 @@ impl Entry<'_> {
         self.require_passwords()?;
         // Checked before the address, so that a caller who may not register cannot learn which addresses are taken.
         let invite = self.check_admission(&email, invite)?;
-        if keys::user_by_email::get(self.store, &email).is_some() {
+        if keys::USER_BY_EMAIL.get(self.store, &email).is_some() {
             return Err(Refusal::EmailTaken);
         }
         let user = self.create_user(email, display_name, invite.as_ref());
@@ -54,7 +54,7 @@ impl Entry<'_> {
     ) -> User {
         self.keep_defaults_of_new_cluster();
         let id = UserId::assigned(self.stamp.index, self.ordinal());
-        keys::user_by_email::put(self.store, &email, id);
+        keys::USER_BY_EMAIL.put(self.store, &email, &id);
         let user = User {
             id,
             email: Some(email),
@@ -67,7 +67,7 @@ impl Entry<'_> {
             email_verified_at: None,
             privacy: Added(None),
         };
-        keys::user::put(self.store, &user);
+        keys::USER.save(self.store, &user);
         self.totals().users += 1;
         self.note(Identity::Registered {
             user: id,
@@ -119,7 +119,7 @@ impl Entry<'_> {
         keep_session: Option<SessionId>,
     ) -> Result<Outcome, Refusal> {
         self.account(id)?;
-        let old = keys::credential::get(self.store, id);
+        let old = keys::CREDENTIAL.get(self.store, id);
         check_version(expected_credential, old.map_or(0, |old| old.version))?;
         self.set_password(id, password_hash);
         self.note(Identity::PasswordChanged { user: id });
@@ -128,7 +128,7 @@ impl Entry<'_> {
     }
 
     pub(in crate::apply) fn set_password(&mut self, id: UserId, password_hash: PasswordHash) {
-        let old = keys::credential::get(self.store, id);
+        let old = keys::CREDENTIAL.get(self.store, id);
         if old.is_none() {
             self.forget_email(id, Purpose::Invitation);
         }
@@ -136,7 +136,7 @@ impl Entry<'_> {
             password_hash,
             version: old.map_or(1, |old| old.version + 1),
         };
-        keys::credential::put(self.store, id, &credential);
+        keys::CREDENTIAL.put(self.store, id, &credential);
     }
 
     pub(in crate::apply) fn set_role_by_email(
@@ -145,7 +145,7 @@ impl Entry<'_> {
         role: Role,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let id = keys::user_by_email::get(self.store, email);
+        let id = keys::USER_BY_EMAIL.get(self.store, email);
         self.set_role(id.ok_or(Refusal::NotFound(Kind::User))?, role)
     }
 
@@ -224,17 +224,19 @@ impl Entry<'_> {
         if !self.authority()?.covers(id) {
             return Err(Refusal::Forbidden);
         }
-        let user = keys::user::get(self.store, id).ok_or(Refusal::NotFound(Kind::User))?;
+        let user = keys::USER
+            .get(self.store, id)
+            .ok_or(Refusal::NotFound(Kind::User))?;
         self.erase(user);
         self.leave_all_lists(id);
         let upcoming = self.upcoming(id, MAX_CANCELLED_BY_ERASURE + 1);
         let cancelled = &upcoming[..upcoming.len().min(MAX_CANCELLED_BY_ERASURE)];
         for booking in cancelled {
-            let booking = keys::booking::get(self.store, *booking);
+            let booking = keys::BOOKING.get(self.store, *booking);
             self.cancel(booking.expect("a sheet names bookings that exist"));
         }
         if cancelled.len() == upcoming.len() {
-            keys::preferences::put(self.store, id, &Preferences::default());
+            keys::PREFERENCES.put_unless_default(self.store, id, &Preferences::default());
         }
         let has_more_info = self.erase_booking_info_of(id);
         Ok(Outcome::Erased {
@@ -249,12 +251,12 @@ impl Entry<'_> {
             return;
         }
         if let Some(email) = user.email.take() {
-            keys::user_by_email::delete(self.store, &email);
+            keys::USER_BY_EMAIL.delete(self.store, &email);
             self.forget_invitations_of(&email);
         }
-        keys::credential::delete(self.store, user.id);
-        keys::invited::delete(self.store, user.id);
-        keys::second_factor::delete(self.store, user.id);
+        keys::CREDENTIAL.delete(self.store, user.id);
+        keys::INVITED.remove(self.store, user.id);
+        keys::SECOND_FACTOR.delete(self.store, user.id);
         self.drop_sessions_of(user.id, None);
         self.forget_feed(user.id);
         self.forget_identities_of(user.id);
@@ -264,10 +266,13 @@ impl Entry<'_> {
         self.end_membership(&mut user);
         // Reminder timers are found through the user's reminder time, so it stays until the last booking is cancelled.
         let left = Preferences {
-            reminder_minutes: keys::preferences::get(self.store, user.id).reminder_minutes,
+            reminder_minutes: keys::PREFERENCES
+                .get(self.store, user.id)
+                .unwrap_or_default()
+                .reminder_minutes,
             ..Preferences::default()
         };
-        keys::preferences::put(self.store, user.id, &left);
+        keys::PREFERENCES.put_unless_default(self.store, user.id, &left);
         user.display_name = None;
         user.privacy = Added(None);
         user.role = Role::Member;
@@ -281,6 +286,6 @@ impl Entry<'_> {
 
     pub(in crate::apply) fn save_user(&mut self, user: &mut User) {
         user.version += 1;
-        keys::user::put(self.store, user);
+        keys::USER.save(self.store, user);
     }
 }

@@ -20,11 +20,13 @@ impl Entry<'_> {
     /// no chunk is ever overwritten.
     pub(in crate::apply) fn append_image(&mut self, part: &ImagePart) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let mut record = keys::image::get(self.store, part.info.id).unwrap_or(ImageRecord {
-            info: part.info,
-            received_bytes: 0,
-            pending_until: Some(self.now().plus_ms(PENDING_MS)),
-        });
+        let mut record = keys::IMAGE
+            .get(self.store, part.info.id)
+            .unwrap_or(ImageRecord {
+                info: part.info,
+                received_bytes: 0,
+                pending_until: Some(self.now().plus_ms(PENDING_MS)),
+            });
         if !part.is_valid() || record.info != part.info {
             return Err(Refusal::BadCommand);
         }
@@ -33,7 +35,7 @@ impl Entry<'_> {
         {
             keys::image_chunk::put(self.store, part);
             record.received_bytes += part.bytes.len();
-            keys::image::put(self.store, &record);
+            keys::IMAGE.save(self.store, &record);
             self.arm(expiry(part.info.id, due));
         }
         Ok(Outcome::Done)
@@ -53,7 +55,7 @@ impl Entry<'_> {
         if hall.image.0 != image {
             self.replace_image(ImageOwner::Hall(id), hall.image.0, image)?;
             hall.image = Added(image);
-            keys::hall::put(self.store, &hall);
+            keys::HALL.save(self.store, &hall);
             self.record(hall.space, EventKind::HallChanged { hall: id });
         }
         Ok(Outcome::Done)
@@ -71,13 +73,13 @@ impl Entry<'_> {
             return Ok(());
         }
         if let Some(id) = new {
-            let record = keys::image::get(self.store, id);
+            let record = keys::IMAGE.get(self.store, id);
             let record = record.filter(|it| it.received_bytes == it.info.size_bytes);
             let mut record = record.ok_or(Refusal::StaleSchedule { current: 0 })?;
             let due = record.pending_until.take();
             let due = due.filter(|_| record.info.owner == owner);
             self.disarm(expiry(id, due.ok_or(Refusal::BadCommand)?));
-            keys::image::put(self.store, &record);
+            keys::IMAGE.save(self.store, &record);
         }
         self.delete_image(old);
         Ok(())
@@ -85,16 +87,19 @@ impl Entry<'_> {
 
     /// Returns how many records that took.
     pub(in crate::apply) fn delete_image(&mut self, image: Option<ImageId>) -> usize {
-        let Some(record) = image.and_then(|id| keys::image::get(self.store, id)) else {
+        let Some(record) = image.and_then(|id| keys::IMAGE.get(self.store, id)) else {
             return 0;
         };
-        keys::image::delete(self.store, record.info.id);
+        keys::IMAGE.delete(self.store, record.info.id);
         1 + keys::image_chunk::delete_all(self.store, &record)
     }
 
     pub(in crate::apply) fn expire_image(&mut self, timer: Timer) {
         let id = ImageId(timer.id.to_be_bytes());
-        if keys::image::get(self.store, id).is_some_and(|it| it.pending_until.is_some()) {
+        if keys::IMAGE
+            .get(self.store, id)
+            .is_some_and(|it| it.pending_until.is_some())
+        {
             self.delete_image(Some(id));
         }
     }

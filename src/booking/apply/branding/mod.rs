@@ -19,7 +19,7 @@ impl Entry<'_> {
         change: BrandingChange<ImageId>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let old = keys::branding::get(self.store);
+        let old = keys::BRANDING.get_or_default(self.store);
         check_version(change.expected_version, old.version)?;
         let mut new = Branding {
             name: change.name.unwrap_or_else(|| old.name.clone()),
@@ -30,7 +30,7 @@ impl Entry<'_> {
         if new != old {
             self.replace_image(ImageOwner::Logo, old.logo, new.logo)?;
             new.version += 1;
-            keys::branding::put(self.store, &new);
+            keys::BRANDING.put(self.store, &new);
             self.note(Identity::BrandingChanged);
         }
         Ok(Outcome::Done)

@@ -69,7 +69,9 @@ impl Entry<'_> {
                 self.change_profile(user.id, change, None).expect(JUDGED);
                 user.id
             }
-            Change::Nothing => keys::user_by_email::get(self.store, &row.email).expect(JUDGED),
+            Change::Nothing => keys::USER_BY_EMAIL
+                .get(self.store, &row.email)
+                .expect(JUDGED),
         };
         if outcome != RowOutcome::Unchanged && (row.role.is_some() || row.plan.is_some()) {
             let plan = row.plan.map(Some);
@@ -77,7 +79,7 @@ impl Entry<'_> {
                 .expect(JUDGED);
         }
         if invite && verdict.is_uninvited {
-            keys::invited::set(self.store, user);
+            keys::INVITED.insert(self.store, user);
             self.note(Identity::Invited { user });
             *invited += 1;
         }

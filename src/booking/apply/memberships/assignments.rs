@@ -26,15 +26,18 @@ impl Entry<'_> {
         active: Option<bool>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let read =
-            |entry: &Self| keys::desk::get(entry.store, id).ok_or(Refusal::NotFound(Kind::Desk));
+        let read = |entry: &Self| {
+            keys::DESK
+                .get(entry.store, id)
+                .ok_or(Refusal::NotFound(Kind::Desk))
+        };
         let old_owner = read(self)?.owner();
         if let Some(new) = owner.filter(|_| owner != old_owner) {
             self.account(new)?;
             if read(self)?.is_archived() {
                 return Err(Refusal::Archived(Kind::Desk));
             }
-            if keys::desk_of_owner::all(self.store, new).len() >= MAX_ASSIGNED_DESKS {
+            if keys::DESK_OF_OWNER.all_of(self.store, new).len() >= MAX_ASSIGNED_DESKS {
                 return Err(full(MAX_ASSIGNED_DESKS));
             }
         }
@@ -52,11 +55,11 @@ impl Entry<'_> {
         }
         let id = desk.id;
         if let Some(user) = desk.owner() {
-            keys::desk_of_owner::delete(self.store, user, id);
+            keys::DESK_OF_OWNER.remove(self.store, (user, id));
             self.note(Identity::DeskUnassigned { user, desk: id });
         }
         if let Some(user) = owner {
-            keys::desk_of_owner::put(self.store, user, id);
+            keys::DESK_OF_OWNER.insert(self.store, (user, id));
             self.note(Identity::DeskAssigned { user, desk: id });
         }
         let from_now_on = Interval::new(self.now(), Instant::MAX).into_iter();
@@ -120,7 +123,9 @@ impl Entry<'_> {
         interval: Interval,
     ) -> Result<(Desk, Assignment), Refusal> {
         let authority = self.authority()?;
-        let desk = keys::desk::get(self.store, id).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let desk = keys::DESK
+            .get(self.store, id)
+            .ok_or(Refusal::NotFound(Kind::Desk))?;
         let is_owner = desk.owner().is_some_and(|owner| authority.covers(owner));
         if !is_owner && !authority.manages(desk.space) {
             return Err(Refusal::Forbidden);
@@ -143,7 +148,7 @@ impl Entry<'_> {
         for day in days.take_while(|day| (day.number() - today) as usize <= BOOKED_DAYS_MAX) {
             let sheet = keys::desk_sheet::get(self.store, desk.space, day, desk.id);
             for taken in sheet.overlapping(rest) {
-                let booking = keys::booking::get(self.store, taken.booking);
+                let booking = keys::BOOKING.get(self.store, taken.booking);
                 if booking.map(|booking| booking.user) != desk.owner() {
                     let taken = taken.interval;
                     return Err(Refusal::SlotTaken { taken });
@@ -157,7 +162,7 @@ impl Entry<'_> {
     fn save_assignment(&mut self, mut desk: Desk, assignment: Option<Assignment>) {
         desk.assignment = Added(assignment);
         desk.version += 1;
-        keys::desk::put(self.store, &desk);
+        keys::DESK.save(self.store, &desk);
         self.record(desk.space, EventKind::DeskChanged { desk: desk.id });
     }
 }

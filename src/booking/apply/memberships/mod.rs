@@ -39,8 +39,8 @@ impl Entry<'_> {
     pub(super) fn end_membership(&mut self, user: &mut User) {
         self.set_plan(user, None);
         // The index is empty in format 6.
-        for desk in keys::desk_of_owner::all(self.store, user.id) {
-            let desk = keys::desk::get(self.store, desk);
+        for desk in keys::DESK_OF_OWNER.all_of(self.store, user.id) {
+            let desk = keys::DESK.get(self.store, desk);
             self.set_owner(desk.expect("the index of assigned desks names them"), None);
         }
     }

@@ -16,7 +16,9 @@ impl Entry<'_> {
         &self,
         id: MembershipPlanId,
     ) -> Result<MembershipPlan, Refusal> {
-        keys::membership_plan::get(self.store, id).ok_or(Refusal::NotFound(Kind::MembershipPlan))
+        keys::MEMBERSHIP_PLAN
+            .get(self.store, id)
+            .ok_or(Refusal::NotFound(Kind::MembershipPlan))
     }
 
     pub(super) fn save_plan(
@@ -26,7 +28,7 @@ impl Entry<'_> {
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let all = keys::membership_plan::all(self.store);
+        let all = keys::MEMBERSHIP_PLAN.all(self.store);
         let old = match id {
             Some(id) => self.membership_plan(id)?,
             None if all.len() >= MAX_PLANS => return Err(full(MAX_PLANS)),
@@ -51,9 +53,9 @@ impl Entry<'_> {
         }
         if id.is_none() || plan != old {
             plan.version += 1;
-            keys::membership_plan::put(self.store, &plan);
+            keys::MEMBERSHIP_PLAN.save(self.store, &plan);
             self.note(Identity::PlanSaved { plan: plan.id });
-            if plan.members > 0 && keys::wait::first_after(self.store, None).is_some() {
+            if plan.members > 0 && keys::WAIT.list(self.store, None, 1).pop().is_some() {
                 let (plan, after) = (plan.id, None);
                 self.defer(&PendingWork::PlanChanged { plan, after });
             }
@@ -67,7 +69,7 @@ impl Entry<'_> {
         if members > 0 {
             return Err(Refusal::PlanInUse { members });
         }
-        keys::membership_plan::delete(self.store, id);
+        keys::MEMBERSHIP_PLAN.delete(self.store, id);
         self.note(Identity::PlanDeleted { plan: id });
         Ok(Outcome::Done)
     }
@@ -87,7 +89,9 @@ impl Entry<'_> {
         let user = user.id;
         self.note(Identity::PlanSet { user, plan });
         // The new plan may allow a desk for which the user was skipped.
-        let waits = keys::wait_of_user::all(self.store, user).into_iter();
+        let waits = keys::WAIT_OF_USER
+            .all_entries_of(self.store, user)
+            .into_iter();
         self.promotion.resolved.extend(waits.map(|(wait, _)| wait));
         true
     }
@@ -97,7 +101,7 @@ impl Entry<'_> {
             let plan = self.membership_plan(id);
             let mut plan = plan.expect("a plan with members is not deleted");
             plan.members = change(plan.members);
-            keys::membership_plan::put(self.store, &plan);
+            keys::MEMBERSHIP_PLAN.save(self.store, &plan);
         }
     }
 }

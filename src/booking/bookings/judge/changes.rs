@@ -30,7 +30,7 @@ pub fn may_decline(
     actor: Actor,
     booking: &Booking,
 ) -> bool {
-    let group = || keys::group::get(store, booking.group?);
+    let group = || keys::GROUP.get(store, booking.group?);
     let parts = if booking.check_in.is_some() {
         1
     } else {
@@ -95,7 +95,7 @@ impl<'a> Case<'a> {
 
     /// The limits at the booking's present desk, if that is of the candidate's space and kind.
     fn limits_before(&self, old: &Booking) -> Option<Rules> {
-        let desk = keys::desk::get(self.store, old.desk)?;
+        let desk = keys::DESK.get(self.store, old.desk)?;
         let is_alike = desk.space == self.desk.space && desk.kind() == self.desk.kind();
         is_alike.then(|| keys::zone_rules::limits_of_desk(self.store, &self.context.space, &desk))
     }

@@ -23,7 +23,9 @@ pub(crate) fn may_host(
     (host, moving): (UserId, Option<BookingId>),
     desk: DeskId,
 ) -> Result<(), Refusal> {
-    let desk = keys::desk::get(store, desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+    let desk = keys::DESK
+        .get(store, desk)
+        .ok_or(Refusal::NotFound(Kind::Desk))?;
     let mut open = keys::guest_of_host::ending_after(store, host, now, MAX_OPEN_GUESTS.into());
     open.retain(|stay| Some(stay.booking) != moving);
     let within = |count: usize, max: u16| {
@@ -35,7 +37,9 @@ pub(crate) fn may_host(
         if plan.is_some_and(|plan| !plan.allows(Some(host), &desk)) {
             return Err(Refusal::NotInPlan);
         }
-        let space = keys::space::get(store, desk.space).expect("a desk's space exists");
+        let space = keys::SPACE
+            .get(store, desk.space)
+            .expect("a desk's space exists");
         let rules = keys::zone_rules::limits_of_desk(store, &space, &desk);
         let max = rules.guests_per_member.0.filter(|max| *max > 0);
         let here = open.iter().filter(|stay| stay.space == desk.space);
@@ -56,7 +60,7 @@ pub(crate) fn may_move_guest(
         return Ok(());
     }
     let adds_no_guest = || {
-        let desk = keys::desk::get(store, desk);
+        let desk = keys::DESK.get(store, desk);
         format::judges_changes_on_what_they_add(format)
             && desk.is_some_and(|desk| (desk.space, desk.zone) == (booking.space, booking.zone))
     };

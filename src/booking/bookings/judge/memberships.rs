@@ -27,8 +27,8 @@ impl Case<'_> {
         // Promotion counts the keys that it reads, so format 6 must read no more than it did.
         let read = || {
             let user = format::has_membership_plans(self.format).then_some(self.candidate.user)?;
-            let plan = keys::user::get(self.store, user)?.plan.0?;
-            keys::membership_plan::get(self.store, plan).map(Box::new)
+            let plan = keys::USER.get(self.store, user)?.plan.0?;
+            keys::MEMBERSHIP_PLAN.get(self.store, plan).map(Box::new)
         };
         self.plan.get_or_init(read).as_deref()
     }

@@ -318,7 +318,9 @@ pub(crate) fn may_give_up(
         // The hold is unconfirmed, and the next entry is waiting.
         return Ok(());
     }
-    let desk = keys::desk::get(store, booking.desk).expect("a booked desk is never deleted");
+    let desk = keys::DESK
+        .get(store, booking.desk)
+        .expect("a booked desk is never deleted");
     let space =
         keys::space::get_shared(store, booking.space).expect("a booked space is never deleted");
     let minutes = keys::zone_rules::limits_of_desk(store, &space, &desk).cancel_notice_minutes;
@@ -340,7 +342,9 @@ impl<'a> Case<'a> {
         format: u32,
         candidate: Candidate<'a>,
     ) -> Result<Case<'a>, Refusal> {
-        let desk = keys::desk::get(store, candidate.desk).ok_or(Refusal::NotFound(Kind::Desk))?;
+        let desk = keys::DESK
+            .get(store, candidate.desk)
+            .ok_or(Refusal::NotFound(Kind::Desk))?;
         let context = ZoneContext::of_desk(store, &desk);
         let rules = context.limits();
         Ok(Case {
@@ -592,7 +596,7 @@ impl<'a> Case<'a> {
             blocked.interval.overlaps(interval) && blocked.is_in_force(self.now, self.format)
         });
         in_the_way.map_or(Verdict::Satisfied, |blocked| {
-            let block = keys::block::get(self.store, space, blocked.block);
+            let block = keys::BLOCK.get(self.store, (space, blocked.block));
             Verdict::Broken(Refusal::DeskBlocked {
                 blocked: blocked.interval,
                 reason: block.and_then(|block| block.reason),

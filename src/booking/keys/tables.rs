@@ -1,0 +1,192 @@
+//! The kinds of record that are plain tables, indexes or single values. The type of each is the layout of its key.
+
+use super::{
+    Key,
+    table::{Index, Keyed, Number, Part, Single, Table},
+};
+use crate::{
+    accounts::{
+        account::{Credential, Session, SigningKey, User},
+        invite::Invite,
+        second_factor::SecondFactor,
+        sso::Provider,
+        token::{ApiToken, OneTimeToken, Purpose},
+    },
+    acme::PrivateKey,
+    bookings::{
+        booking::Booking,
+        feed::Feed,
+        group_and_series::{Group, Series},
+        waitlist::Wait,
+    },
+    branding::{
+        Branding,
+        image::{ImageId, ImageRecord},
+    },
+    data_key::{ActiveDataKey, Wrappable},
+    ids::{
+        ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId,
+        MembershipPlanId, ProviderId, SeriesId, SessionId, SpaceId, UserId, WaitId, WebhookId,
+        ZoneId,
+    },
+    ledger::Head,
+    mail::{FailedEmail, MailOutbox, Preferences},
+    memberships::plan::MembershipPlan,
+    secret::{KeySecret, TokenHash},
+    settings::Settings,
+    spaces::{
+        block::Block,
+        layout::{Desk, Hall, Space},
+    },
+    text::{Email, Slug},
+    webhooks::Webhook,
+};
+
+// Accounts.
+pub(crate) const USER: Table<UserId, User> = Table::new(0x01);
+/// Keeps addresses unique.
+pub(crate) const USER_BY_EMAIL: Table<Email, UserId> = Table::new(0x02);
+pub(crate) const CREDENTIAL: Table<UserId, Credential> = Table::new(0x03);
+pub(crate) const SESSION: Table<SessionId, Session> = Table::new(0x04);
+pub(crate) const SESSION_OF_USER: Index<(UserId, SessionId)> = Index::new(0x06);
+/// The keys for access tokens. The newest signs.
+pub(crate) const SIGNING_KEY: Table<KeyId, SigningKey> = Table::new(0x07);
+pub(crate) const API_TOKEN: Table<ApiTokenId, ApiToken> = Table::new(0x08);
+pub(crate) const API_TOKEN_OF_USER: Index<(UserId, ApiTokenId)> = Index::new(0x09);
+pub(crate) const SECOND_FACTOR: Table<UserId, SecondFactor> = Table::new(0x0a);
+pub(crate) const ONE_TIME_TOKEN: Table<TokenHash, OneTimeToken> = Table::new(0x0b);
+/// A user's one emailed token for each purpose, so that a newer one replaces it.
+pub(crate) const ONE_TIME_TOKEN_OF_USER: Table<(UserId, Purpose), TokenHash> = Table::new(0x0c);
+pub(crate) const INVITE: Table<InviteId, Invite> = Table::new(0x0e);
+pub(crate) const INVITE_BY_HASH: Table<TokenHash, InviteId> = Table::new(0x0f);
+/// A user who has the defaults has no record.
+pub(crate) const PREFERENCES: Table<UserId, Preferences> = Table::new(0x67);
+/// The imported members who were sent an invitation, so that a repeated import sends no second one.
+pub(crate) const INVITED: Index<UserId> = Index::new(0x89);
+pub(crate) const PROVIDER: Table<ProviderId, Provider> = Table::new(0x92);
+pub(crate) const CLIENT_SECRET: Table<ProviderId, Wrappable<PrivateKey>> = Table::new(0x93);
+/// The one-time tokens that administrators have copied for an imported member, oldest first.
+pub(crate) const COPIED_INVITATION: Table<UserId, Vec<TokenHash>> = Table::new(0xa4);
+/// The log index of an administrator's first copied link in this term. Deleting it ends all of their links in one write.
+pub(crate) const ADMIN_TERM: Table<UserId, u64> = Table::new(0xa5);
+
+// Spaces.
+pub(crate) const SPACE: Table<SpaceId, Space> = Table::new(0x10);
+/// Keeps slugs unique.
+pub(crate) const SPACE_BY_SLUG: Table<Slug, SpaceId> = Table::new(0x11);
+pub(crate) const HALL: Table<(SpaceId, HallId), Hall> = Table::new(0x12);
+/// A hall never moves to another space.
+pub(crate) const HALL_BY_ID: Table<HallId, SpaceId> = Table::new(0x13);
+pub(crate) const DESK: Table<DeskId, Desk> = Table::new(0x14);
+/// A desk never moves to another hall.
+pub(crate) const DESK_OF_SPACE: Index<((SpaceId, HallId), DeskId)> = Index::new(0x15);
+/// Blocks that have ended are kept for a while, for people to look at.
+pub(crate) const BLOCK: Table<(SpaceId, BlockId), Block> = Table::new(0x24);
+/// The desks that a booking has moved away from. The statistics follow the booking, so only this shows that they had one.
+pub(crate) const FORMER_DESK: Index<(SpaceId, DeskId)> = Index::new(0x82);
+pub(crate) const MEMBERSHIP_PLAN: Table<MembershipPlanId, MembershipPlan> = Table::new(0x7c);
+/// The desks that are assigned to a user.
+pub(crate) const DESK_OF_OWNER: Index<(UserId, DeskId)> = Index::new(0x7d);
+/// Images, pending or in use.
+pub(crate) const IMAGE: Table<ImageId, ImageRecord> = Table::new(0x8e);
+
+// Bookings.
+/// Active, past and cancelled ones.
+pub(crate) const BOOKING: Table<BookingId, Booking> = Table::new(0x20);
+pub(crate) const BOOKING_OF_USER: Index<(UserId, BookingId)> = Index::new(0x21);
+pub(crate) const GROUP: Table<GroupId, Group> = Table::new(0x27);
+pub(crate) const SERIES: Table<SeriesId, Series> = Table::new(0x28);
+pub(crate) const WAIT: Table<WaitId, Wait> = Table::new(0x2c);
+/// Whether an entry was passed over because of its user's bookings. It is tried again when the user gives one up.
+pub(crate) const WAIT_OF_USER: Table<(UserId, WaitId), bool> = Table::new(0x2e);
+pub(crate) const FEED: Table<UserId, Feed> = Table::new(0x61);
+pub(crate) const FEED_BY_TOKEN: Table<TokenHash, UserId> = Table::new(0x62);
+
+// The cluster.
+pub(crate) const SETTINGS: Single<Settings> = Single::new(0x0d);
+/// Written with the first signing key, and again only by a rotation, because the codes are printed and hang on desks.
+pub(crate) const CHECK_IN_SECRET: Single<KeySecret> = Single::new(0x17);
+/// The head of the ledger and the totals are one record, because they change together.
+pub(crate) const HEAD: Single<Head> = Single::new(0x50);
+pub(crate) const MAIL_OUTBOX: Single<MailOutbox> = Single::new(0x63);
+pub(crate) const FAILED_EMAIL: Table<EmailId, FailedEmail> = Table::new(0x64);
+pub(crate) const WEBHOOK: Table<WebhookId, Webhook> = Table::new(0x65);
+/// Written with the first webhook or data key, and replaced only by a rotation, because receivers hold secrets that derive from it.
+pub(crate) const WEBHOOK_KEY: Single<Wrappable<KeySecret>> = Single::new(0x66);
+/// Absent if the cluster stores its keys in clear.
+pub(crate) const DATA_KEY: Single<ActiveDataKey> = Single::new(0x86);
+pub(crate) const BRANDING: Single<Branding> = Single::new(0x90);
+
+macro_rules! numbers {
+    ($($id:ty),*) => {$(
+        impl Part for $id {
+            #[inline]
+            fn write(&self, key: &mut Key) {
+                key.extend_from_slice(&self.number().to_be_bytes());
+            }
+        }
+
+        impl Number for $id {
+            fn from_number(number: u64) -> Self {
+                Self::from_number(number)
+            }
+        }
+    )*};
+}
+
+numbers! {
+    ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId, MembershipPlanId, ProviderId, SeriesId,
+    SessionId, SpaceId, UserId, WaitId, WebhookId, ZoneId
+}
+
+macro_rules! parts {
+    ($($part:ty: |$it:ident| $bytes:expr;)*) => {$(
+        impl Part for $part {
+            fn write(&self, key: &mut Key) {
+                let $it = self;
+                key.extend_from_slice($bytes);
+            }
+        }
+    )*};
+}
+
+// A text has no fixed length, so it can only be the last part.
+parts! {
+    Email: |it| it.as_str().as_bytes();
+    Slug: |it| it.as_str().as_bytes();
+    TokenHash: |it| it.expose();
+    ImageId: |it| &it.0;
+    Purpose: |it| &[it.number()];
+}
+
+macro_rules! keyed {
+    ($($record:ty: |$it:ident| -> $key:ty { $own:expr })*) => {$(
+        impl Keyed<$key> for $record {
+            fn key(&self) -> $key {
+                let $it = self;
+                $own
+            }
+        }
+    )*};
+}
+
+keyed! {
+    User: |it| -> UserId { it.id }
+    Session: |it| -> SessionId { it.id }
+    SigningKey: |it| -> KeyId { it.id }
+    ApiToken: |it| -> ApiTokenId { it.id }
+    Invite: |it| -> InviteId { it.id }
+    Provider: |it| -> ProviderId { it.id }
+    Space: |it| -> SpaceId { it.id }
+    Hall: |it| -> (SpaceId, HallId) { (it.space, it.id) }
+    Desk: |it| -> DeskId { it.id }
+    Block: |it| -> (SpaceId, BlockId) { (it.space, it.id) }
+    MembershipPlan: |it| -> MembershipPlanId { it.id }
+    ImageRecord: |it| -> ImageId { it.info.id }
+    Booking: |it| -> BookingId { it.id }
+    Group: |it| -> GroupId { it.id }
+    Series: |it| -> SeriesId { it.id }
+    Wait: |it| -> WaitId { it.id }
+    FailedEmail: |it| -> EmailId { it.email }
+    Webhook: |it| -> WebhookId { it.id }
+}
