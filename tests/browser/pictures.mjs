@@ -1,0 +1,93 @@
+// Takes the pictures of docs/pictures from the example space. scripts/pictures runs it.
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { ADMIN, MEMBER, api, clean, day, person, plan, prepare, signIn, somebody, token, travel } from "./lib.mjs";
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** The next Tuesday that is at least two days away, so that the pictures show a working day. */
+const ahead = [2, 3, 4, 5, 6, 7, 8].find((days) => new Date(day(days)).getUTCDay() === 2) ?? 2;
+
+/**
+ * @param {string} desk
+ * @param {number} days after the day of the pictures
+ * @param {number} from hour
+ * @param {number} to hour
+ */
+function booking(desk, days, from, to) {
+  const at = (/** @type {number} */ hour) => `${day(ahead + days)}T${hour}:00:00+03:00`;
+  return { desk, starts_at: at(from), ends_at: at(to) };
+}
+
+/**
+ * Books a third of the first hall's desks, and gives the member a hold, a series and a booking.
+ * @returns {Promise<string>} the hall's id
+ */
+async function fill() {
+  const member = await token(MEMBER);
+  const [hall] = (await api("GET", "/spaces/nevsky", { token: member })).halls;
+  const desks = hall.desks.map((/** @type {{ id: string }} */ desk) => desk.id);
+  for (let at = 0; at < desks.length; at += 3) {
+    const body = booking(desks[at], 0, 10 + Math.floor((at % 7) / 5), 12 + (at % 7));
+    await api("POST", "/bookings", { token: await token(await somebody()), body });
+  }
+  await api("POST", "/bookings", { token: member, body: booking(desks[1], 0, 14, 18) });
+  const series = { ...booking(desks[2], 2, 10, 18), every: "week", until: day(ahead + 16) };
+  await api("POST", "/bookings/series", { token: member, body: series });
+  const [other, wanted] = [await token(await somebody()), booking(desks[4], 1, 10, 14)];
+  const taken = await api("POST", "/bookings", { token: other, body: wanted });
+  await api("POST", "/waitlist", { token: member, body: { ...wanted, hold: true } });
+  await api("POST", `/bookings/${taken.id}/cancel`, { token: other });
+  return hall.id;
+}
+
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
+async function save(page, name) {
+  await page.evaluate("document.fonts.ready");
+  clean(page);
+  assert.ok((await page.request.get(page.url())).ok(), `${name} shows an error`);
+  // Playwright's own screenshots are PNG or JPEG.
+  const session = await page.context().newCDPSession(page);
+  const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: 85 });
+  writeFileSync(`docs/pictures/${name}.webp`, Buffer.from(data, "base64"));
+}
+
+/** @param {Page} page */
+async function pickDesk(page) {
+  await page.goto(plan(day(ahead)));
+  await page.locator("a.desk.free").nth(5).click();
+  await page.locator("#desk-form button").waitFor();
+}
+
+const { error } = await travel("pictures", async () => {
+  await prepare();
+  const hall = await fill();
+  for (const [language, suffix] of [["en", ""], ["ru", ".ru"]]) {
+    const page = await person({ language });
+    await page.setViewportSize({ width: 1280, height: 960 });
+    await signIn(page);
+    await pickDesk(page);
+    await save(page, `plan${suffix}`);
+    await page.goto(`/spaces/nevsky?date=${day(ahead)}&view=timeline`);
+    await save(page, `timeline${suffix}`);
+    await page.setViewportSize({ width: 1280, height: 640 });
+    await page.goto("/bookings");
+    await save(page, `bookings${suffix}`);
+
+    const admin = await person({ language });
+    await admin.setViewportSize({ width: 1280, height: 960 });
+    await signIn(admin, ADMIN);
+    await admin.goto(`/admin/spaces/nevsky/halls/${hall}`);
+    await save(admin, `editor${suffix}`);
+  }
+  const phone = await person({ phone: true, dark: true });
+  await phone.setViewportSize({ width: 390, height: 900 });
+  await signIn(phone);
+  await pickDesk(phone);
+  await save(phone, "phone");
+});
+if (error) console.error(error);
+process.exit(error ? 1 : 0);
