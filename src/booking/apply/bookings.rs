@@ -263,8 +263,8 @@ impl Entry<'_> {
         let is_same_visit = new.interval.overlaps(old.interval)
             && Some(new.interval.starts()) <= latest_start
             || new.check_in.is_some_and(|it| it.contains(self.now()));
-        if new.space == old.space && is_same_visit {
-            new.checked_in_at = old.checked_in_at;
+        if old.checked_in_at.is_some() && new.space == old.space && is_same_visit {
+            (new.checked_in_at, new.check_in) = (old.checked_in_at, old.check_in);
         }
     }
 

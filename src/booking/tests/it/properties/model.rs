@@ -619,7 +619,12 @@ impl Model {
             && (old.interval.overlaps(placement.interval) && is_soon
                 || check_in.is_some_and(|it| it.contains(self.now)));
         let booking = &mut self.bookings[at];
-        booking.check_in = check_in;
+        let stays_checked_in = is_same_visit && old.checked_in_at.is_some();
+        booking.check_in = if stays_checked_in {
+            old.check_in
+        } else {
+            check_in
+        };
         booking.checked_in_at = old.checked_in_at.filter(|_| has_started || is_same_visit);
         if !shrinks && old.group.is_some() && actor == Actor::Member(old.user) {
             booking.accepted.0 = Some(());
