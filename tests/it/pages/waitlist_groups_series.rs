@@ -202,7 +202,7 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
 }
 
 #[tokio::test]
-async fn a_series_lists_what_is_in_the_way_goes_without_it_and_is_one_line() {
+async fn series_lists_conflicts_skips_them_and_shows_as_one_line() {
     let app = Fixture::with_space().await;
     let desks = app.desks().await;
     let other = app.member("other@example.com").await;

@@ -37,7 +37,7 @@ fn value<'a>(lines: &'a [String], name: &str) -> Vec<&'a str> {
 }
 
 #[tokio::test]
-async fn a_feed_follows_what_is_booked_moved_and_cancelled() {
+async fn feed_follows_bookings_moves_and_cancellations() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let desks = app.desks().await;

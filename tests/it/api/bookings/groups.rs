@@ -113,7 +113,7 @@ async fn all_seats_are_booked_and_each_is_its_own_users() {
 }
 
 #[tokio::test]
-async fn everything_that_stands_in_the_way_is_listed_and_nothing_is_booked() {
+async fn refused_group_lists_every_conflict_and_books_nothing() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let boris = app.member("boris@example.com").await;

@@ -122,7 +122,7 @@ async fn the_audit_log_lists_actor_event_and_time_by_log_index() {
 
 /// A client needs nothing but BLAKE3 to check it: no trust in the node that shows the records.
 #[tokio::test]
-async fn the_chain_is_proven_by_the_node_and_by_whoever_asks() {
+async fn node_and_client_both_verify_the_chain() {
     let (app, _) = story().await;
     let proof = ask(&app, &format!("{AUDIT}/proof")).await;
     assert_eq!(
