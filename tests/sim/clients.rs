@@ -6,7 +6,7 @@ mod accounts;
 mod admin;
 mod annex;
 mod bookings;
-mod check_in;
+pub(crate) mod check_in;
 mod config;
 mod groups;
 mod guests;

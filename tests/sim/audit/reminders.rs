@@ -16,6 +16,8 @@ use mesto_booking::{
     ledger::{Event, EventKind, Record},
 };
 
+use crate::clients::check_in::OPENS_MINUTES;
+
 const MINUTE_MS: u64 = 60_000;
 
 /// The users who want reminders.
@@ -34,6 +36,7 @@ struct Stay {
     since: (u64, Instant),
     is_active: bool,
     is_over: bool,
+    is_checked_in: bool,
 }
 
 impl Reminders {
@@ -114,10 +117,19 @@ fn follow(event: &Event, before: Option<Stay>) -> Option<Stay> {
         since,
         is_active,
         is_over: false,
+        is_checked_in: false,
     };
     match event.kind {
         EventKind::Booked { interval, .. } => Some(anew(interval, false)),
-        EventKind::Moved { to, .. } => Some(anew(to, was_held)),
+        // A check-in stays if the times overlap, or if the check-in for the new time has opened.
+        EventKind::Moved { from, to, .. } => {
+            let has_opened = to.starts().ms_since(event.at) <= OPENS_MINUTES * MINUTE_MS;
+            let stays = before.filter(|it| it.is_checked_in && (from.overlaps(to) || has_opened));
+            Some(stays.map_or(anew(to, was_held), |stay| Stay {
+                interval: to,
+                ..stay
+            }))
+        }
         EventKind::Cancelled { .. } | EventKind::NoShow { .. } => None,
         EventKind::HeldFor { .. } => before.map(|stay| anew(stay.interval, true)),
         EventKind::HoldConfirmed { .. } => before.map(|stay| Stay {
@@ -127,6 +139,7 @@ fn follow(event: &Event, before: Option<Stay>) -> Option<Stay> {
         }),
         EventKind::CheckedIn { .. } => before.map(|stay| Stay {
             is_over: true,
+            is_checked_in: true,
             ..stay
         }),
         _ => before,

@@ -17,6 +17,8 @@ use crate::machine::OPERATOR;
 const MINUTE_MS: u64 = 60_000;
 /// How long one may be late.
 const RELEASE_MINUTES: u64 = 1;
+/// How long before a booking's start its check-in opens.
+pub(crate) const OPENS_MINUTES: u64 = 180;
 /// How long a slot is, and how many anybody wants.
 const SLOT_MS: u64 = 60 * MINUTE_MS;
 const SLOTS: u64 = 4;
@@ -33,7 +35,7 @@ pub(super) fn hall() -> Value {
         "name": "Watched", "plan": {"width": 400, "height": 200},
         "zones": [{"name": "Watched", "kind": "team", "rules": {
             "opening_hours": {"mon": [["06:31", "22:31"]]},
-            "check_in": {"opens_minutes_before": 180, "release_minutes_after": RELEASE_MINUTES}
+            "check_in": {"opens_minutes_before": OPENS_MINUTES, "release_minutes_after": RELEASE_MINUTES}
         }}],
         "desks": [desk(0), desk(1)]
     })
