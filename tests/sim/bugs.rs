@@ -70,7 +70,7 @@ bugs! {
     LeaderRestore = "leader-restore", "logs match", 300, [PowerCut, PowerCutAll, SlowLink, Hold, PartitionOneWay], "a restarted leader goes on leading its term";
     PurgeTooFar = "purge-too-far", "runs until it is stopped", 40, [Crash, CrashAll, PowerCut, LongOutage], "a purge of the log removes one chunk more than it may";
     SnapshotWithoutSessions = "snapshot-without-sessions", "runs until it is stopped", 40, [LongOutage, Crash, PowerCut, PartitionMinority], "an image of the state leaves the sessions out";
-    DedupForgotten = "dedup-forgotten", "audit", 20, [Loss, Crash, PartitionLeader, PauseLeader], "a command that comes again is decided again";
+    DedupForgotten = "dedup-forgotten", "accounts", 20, [Loss, Crash, PartitionLeader, PauseLeader], "a command that comes again is decided again";
     OwnClock = "own-clock", "equal digests", 10, [ClockSkew, ClockJump], "apply reads the clock of its own node";
     EntrySkipped = "entry-skipped", "equal application", 10, [Crash, Transfer], "node 2 leaves an entry out now and then";
     ConflictCheckOff = "conflict-check-off", "audit", 10, [Crash], "one desk can be booked twice";
