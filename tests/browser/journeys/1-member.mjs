@@ -53,8 +53,9 @@ export const journeys = {
     await page.locator(".banner.done button").click();
     await page.waitForURL(/done=back/);
     assert.ok((await page.innerText(".banner.done")).includes(say.back));
+    assert.equal(shown(page), first);
     await page.goto("/bookings?show=cancelled");
-    assert.equal(await page.locator(".booking.gone").count(), 1);
+    assert.equal(await page.locator(".booking.gone").count(), 0);
     clean(page);
   }),
 
