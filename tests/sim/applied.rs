@@ -105,6 +105,12 @@ impl AppliedLog {
             );
         }
         book.entries.insert(stamp.index, entry);
+        if mesto_booking::format::judges_changes_on_what_they_add(stamp.format) {
+            self.shared
+                .check_ins_stay_from
+                .lock()
+                .get_or_insert(stamp.index);
+        }
         self.look_at(&mut book, stamp.index, command, reply);
     }
 

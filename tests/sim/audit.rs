@@ -142,7 +142,7 @@ pub(crate) fn audit(world: &World) {
         for _ in stored_state.bookings.values().filter(released) {
             world.shared.count(Event::NoShow);
         }
-        for _ in 0..stored_state.check_reminders(*now_ms)? {
+        for _ in 0..stored_state.check_reminders(&world.shared, *now_ms)? {
             world.shared.count(Event::Reminded);
         }
         let told = stored_state.check_waits(*now_ms)?;
@@ -179,7 +179,7 @@ pub(crate) fn look_at(shared: &Shared, id: NodeId, running: &Running) {
         statistics::check(&stored_state.counts, stored_state.bookings.values())?;
         stored_state.check_timers(now_ms)?;
         stored_state.check_waits(now_ms)?;
-        stored_state.check_reminders(now_ms)?;
+        stored_state.check_reminders(shared, now_ms)?;
         stored_state
             .groups_and_series
             .check(&stored_state.bookings)?;
@@ -408,9 +408,10 @@ impl Stored {
     }
 
     /// Checks the reminders that were sent against those that were due.
-    fn check_reminders(&self, now_ms: u64) -> Result<usize, String> {
+    fn check_reminders(&self, shared: &Shared, now_ms: u64) -> Result<usize, String> {
+        let stay_from = *shared.check_ins_stay_from.lock();
         self.reminders
-            .check(&self.ledger.records, &self.bookings, now_ms)
+            .check(&self.ledger.records, &self.bookings, stay_from, now_ms)
     }
 
     /// Checks the waiting entries and the served ones.

@@ -21,6 +21,8 @@ pub(crate) struct Shared {
     pub(crate) trace: Mutex<Trace>,
     pub(crate) coverage: Mutex<Coverage>,
     pub(crate) config: Mutex<ConfigModel>,
+    /// The first log index whose format keeps a check-in through a change.
+    pub(crate) check_ins_stay_from: Mutex<Option<u64>>,
     failure: Mutex<Option<Failure>>,
     /// The data keys, which all nodes share in place of their key files.
     pub(crate) data_keys: Arc<DataKeys>,
@@ -62,6 +64,7 @@ impl Shared {
             trace: Mutex::new(trace),
             coverage: Mutex::default(),
             config: Mutex::default(),
+            check_ins_stay_from: Mutex::default(),
             failure: Mutex::default(),
             data_keys: Arc::default(),
             mail_queue: Arc::new(MailQueue::new(MAX_EMAILS)),

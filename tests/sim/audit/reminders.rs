@@ -51,6 +51,7 @@ impl Reminders {
         &self,
         records: &[Record],
         bookings: &BTreeMap<BookingId, Booking>,
+        check_ins_stay_from: Option<u64>,
         now_ms: u64,
     ) -> Result<usize, String> {
         let user = |id: &BookingId| bookings.get(id).map(|booking| booking.user);
@@ -78,7 +79,8 @@ impl Reminders {
             if let Some(stay) = &before {
                 self.check_reminded(id, user, stay, event.at)?;
             }
-            if let Some(stay) = follow(event, before) {
+            let keeps_check_ins = check_ins_stay_from.is_some_and(|from| from <= event.index);
+            if let Some(stay) = follow(event, before, keeps_check_ins) {
                 stays.insert(id, stay);
             }
         }
@@ -109,7 +111,7 @@ impl Reminders {
 }
 
 /// Returns the stay that remains after an event on its booking.
-fn follow(event: &Event, before: Option<Stay>) -> Option<Stay> {
+fn follow(event: &Event, before: Option<Stay>, keeps_check_ins: bool) -> Option<Stay> {
     let since = (event.index, event.at);
     let was_held = before.as_ref().is_some_and(|stay| stay.is_active);
     let anew = |interval: Interval, is_active| Stay {
@@ -121,10 +123,12 @@ fn follow(event: &Event, before: Option<Stay>) -> Option<Stay> {
     };
     match event.kind {
         EventKind::Booked { interval, .. } => Some(anew(interval, false)),
-        // A check-in stays if the times overlap, or if the check-in for the new time has opened.
+        // From format 8, a check-in stays if the times overlap, or if the check-in for the new time has opened.
         EventKind::Moved { from, to, .. } => {
             let has_opened = to.starts().ms_since(event.at) <= OPENS_MINUTES * MINUTE_MS;
-            let stays = before.filter(|it| it.is_checked_in && (from.overlaps(to) || has_opened));
+            let stays = before.filter(|it| {
+                keeps_check_ins && it.is_checked_in && (from.overlaps(to) || has_opened)
+            });
             Some(stays.map_or(anew(to, was_held), |stay| Stay {
                 interval: to,
                 ..stay
