@@ -311,6 +311,19 @@ impl Catalog {
         bases.chain(segments).max().unwrap_or(0)
     }
 
+    /// The last index of the chain that begins with the base number `at`, which is usually the index of the next base.
+    ///
+    /// The log may not have reached the newest base yet, and never does if the cluster dies just then. That is no gap: the base has
+    /// everything.
+    pub(crate) fn chain_end(&self, at: usize) -> u64 {
+        let log_end = self.segments.iter().map(|segment| segment.last).max();
+        match &self.bases[at..] {
+            [base, newest] => newest.index.min(log_end.unwrap_or(0)).max(base.index),
+            [_, next, ..] => next.index,
+            _ => self.last_index(),
+        }
+    }
+
     pub(crate) fn last_time_ms(&self) -> u64 {
         let bases = self.bases.iter().map(|base| base.time_ms);
         let segments = self.segments.iter().map(|segment| segment.time_ms);
@@ -394,6 +407,21 @@ mod tests {
             let replay = catalog.replay(&bases[0], target);
             assert_eq!(ranges(replay.segments), segments);
             assert_eq!((replay.last, replay.gap), (last, gap));
+        }
+    }
+
+    #[test]
+    fn only_the_newest_base_may_be_ahead_of_the_log() {
+        for (segments, ends) in [
+            (&[(11, 35)][..], [20, 30, 35]),
+            (&[(11, 25), (31, 35)], [20, 30, 35]),
+            (&[(11, 25)], [20, 25, 30]),
+            (&[], [20, 20, 30]),
+        ] {
+            let (_folder, archive) = archive(&[10, 20, 30], segments);
+            let bases = archive.bases().expect("a listing");
+            let catalog = archive.catalog(&bases).expect("a listing");
+            assert_eq!([0, 1, 2].map(|at| catalog.chain_end(at)), ends);
         }
     }
 

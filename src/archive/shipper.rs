@@ -483,6 +483,8 @@ impl Shipper {
         match self.maintenance.finish() {
             Some(Done::Written(base)) => {
                 self.view.add_base(base);
+                // The log catches up at once, so that the chain before this base is complete.
+                self.ship_at = Instant::now();
                 self.set_end_from_view();
                 if self.is_repairing {
                     self.damage = None;

@@ -64,7 +64,7 @@ pub(in crate::cli) async fn archive(
         let mut previous = None;
         for (at, base) in catalog.bases.iter().enumerate() {
             let next = catalog.bases.get(at + 1);
-            let last = next.map_or_else(|| catalog.last_index(), |next| next.index);
+            let last = catalog.chain_end(at);
             let tried = try_chain(&archive, &catalog, base, last, &identities, previous.take());
             count += 1;
             match tried.await {
@@ -77,7 +77,8 @@ pub(in crate::cli) async fn archive(
                         restored.digest
                     ));
                     keys.print(needed);
-                    previous = Some(restored.digest);
+                    previous =
+                        Some(restored.digest).filter(|_| next.is_some_and(|it| it.index == last));
                 }
                 Err(error) => {
                     failed += 1;

@@ -103,6 +103,32 @@ async fn gap_or_damaged_file_is_named_and_earlier_history_can_be_restored() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn base_that_is_ahead_of_the_log_is_no_gap() {
+    let settings = format!("{TO_DIRECTORY}ship_every_s = 3600\n");
+    let mut cluster = Cluster::prepare(1, &settings).begin().await;
+    let own = cluster.own_archive().await;
+    cluster.bases_become(&own, 1).await;
+    cluster.space("house", 1).await;
+    cluster.terminate(1);
+    let shipped = files(&own.join("log"));
+
+    // The first base is old by now, so the node writes another, after entries of its own.
+    cluster.change_settings("ship_every_s", "full_every_s = 1\nship_every_s");
+    cluster.spawn(1);
+    cluster.bases_become(&own, 2).await;
+    cluster.kill(1);
+    // As if the node had died between writing that base and shipping the entries before it.
+    let later_bases = files(&own.join("bases")).split_off(2);
+    for file in files(&own.join("log")).iter().chain(&later_bases) {
+        if file != &shipped[0] {
+            fs::remove_file(file).expect("our own file");
+        }
+    }
+    let printed = cluster.done(&["verify", text(&own)]);
+    assert_eq!(printed.matches("chain ").count(), 2, "{printed}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn an_encrypted_archive_shows_nothing_and_opens_only_with_its_key() {
     let (key, next_key) = (Identity::generate(), Identity::generate());
     let (recipient, next_recipient) = (key.to_public().to_string(), next_key.to_public());
