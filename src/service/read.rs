@@ -50,14 +50,20 @@ pub struct Indexed<T> {
     pub index: u64,
 }
 
+impl<T> Indexed<T> {
+    /// Converts the value, and keeps the index.
+    pub fn map<U>(self, convert: impl FnOnce(T) -> U) -> Indexed<U> {
+        Indexed {
+            value: convert(self.value),
+            index: self.index,
+        }
+    }
+}
+
 impl<T> Indexed<Option<T>> {
     /// Unwraps the value, or fails with `missing`.
     pub(crate) fn found_or(self, missing: Failure) -> Result<Indexed<T>, Failure> {
-        let value = self.value.ok_or(missing)?;
-        Ok(Indexed {
-            value,
-            index: self.index,
-        })
+        self.map(|value| value.ok_or(missing)).transpose()
     }
 }
 

@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use mesto_booking::{
-    Actor, Command, Outcome, Refusal,
+    Actor, Command, Refusal,
     data_key::{self, ActiveDataKey, DataKeyId},
     ids::KeyId,
     query,
@@ -16,7 +16,7 @@ use tokio::time::Instant;
 
 use crate::{
     Consistency, Context, Failure, Indexed, Proposed, Service, Viewer, Write, entropy::random,
-    failure::unexpected, replica::Control,
+    failure::unexpected, replica::Control, write::outcome,
 };
 
 /// How often a command is built again because the data key has changed meanwhile.
@@ -45,14 +45,12 @@ impl Service {
                 .protect(active, self.new_key(), self.entropy())?;
             Ok(RotationCommand::SigningKey { secret, revoke }.into())
         });
-        let Proposed { index, outcome } = proposed.await?;
-        let Outcome::SigningKey(value) = outcome else {
-            return Err(unexpected());
-        };
+        let proposed = proposed.await?;
+        let key = outcome!(proposed, SigningKey)?;
         if revoke {
-            self.await_other_nodes(index).await;
+            self.await_other_nodes(key.index).await;
         }
-        Ok(Indexed { value, index })
+        Ok(key)
     }
 
     /// Gives every desk a new check-in code. Returns the log index.

@@ -1,7 +1,6 @@
 //! Cluster-wide settings: registration policy, email verification, language, common passwords and retention.
 
 use mesto_booking::{
-    Outcome,
     accounts::access::AccessCommand,
     format::Added,
     query,
@@ -10,7 +9,7 @@ use mesto_booking::{
 
 use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service, Write, accounts::passwords::Password,
-    failure::unexpected,
+    write::outcome,
 };
 
 /// A change of settings. Omitted fields keep their values.
@@ -105,12 +104,6 @@ impl Service {
             expected_version: change.expected_version,
         };
         let proposed = self.propose(admin.actor(), write, command.into()).await?;
-        let Outcome::Settings(value) = proposed.outcome else {
-            return Err(unexpected());
-        };
-        Ok(Indexed {
-            value,
-            index: proposed.index,
-        })
+        outcome!(proposed, Settings)
     }
 }

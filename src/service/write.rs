@@ -67,6 +67,23 @@ pub struct Proposed {
     pub outcome: Outcome,
 }
 
+/// Takes the expected variant out of a [`Proposed`], as a `Result<Indexed<T>, Failure>`.
+///
+/// `outcome!(proposed, User)` gives the variant's only field, and `outcome!(proposed, Hall { id, .. } => id)` the expression.
+macro_rules! outcome {
+    ($proposed:expr, $variant:ident) => {
+        outcome!($proposed, $variant(value) => value)
+    };
+    ($proposed:expr, $variant:ident $fields:tt => $value:expr) => {{
+        let index = $proposed.index;
+        match $proposed.outcome {
+            mesto_booking::Outcome::$variant $fields => Ok($crate::Indexed { value: $value, index }),
+            _ => Err($crate::failure::unexpected()),
+        }
+    }};
+}
+pub(crate) use outcome;
+
 /// The result of a command that depends on a schedule.
 pub(super) struct Scheduled<T> {
     /// The value prepared for the last proposal; `None` if nothing was proposed.
@@ -218,6 +235,19 @@ impl Service {
             }
             let prepared = Some(prepared);
             return Scheduled { prepared, decided };
+        }
+    }
+
+    /// Proposes a command that was built from the state. If it could not be built, see [`Self::replay_or`].
+    pub(super) async fn propose_or_replay(
+        &self,
+        actor: Actor,
+        write: &Write,
+        command: Result<Command, Failure>,
+    ) -> Result<Proposed, Failure> {
+        match command {
+            Ok(command) => self.propose(actor, write, command).await,
+            Err(failure) => self.replay_or(actor, write, failure).await,
         }
     }
 

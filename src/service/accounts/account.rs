@@ -33,7 +33,7 @@ use crate::{
     limits::{EXPORT_BOOKINGS_MAX, PAGE_ITEMS_MAX},
     memberships::assignments::{AssignedDesk, desks_of},
     rate_limiter::too_many,
-    write::IdempotencyKey,
+    write::{IdempotencyKey, outcome},
 };
 
 /// How often an erasure that was too large for one entry is continued.
@@ -147,13 +147,7 @@ impl Service {
         let proposed = self
             .propose_as(context, Actor::System, dedup, fingerprint, command)
             .await?;
-        let Outcome::User(user) = proposed.outcome else {
-            return Err(unexpected());
-        };
-        Ok(Indexed {
-            value: user,
-            index: proposed.index,
-        })
+        outcome!(proposed, User)
     }
 
     /// Rejects a registration that the rules would refuse before hashing its password, because hashing delays other users'
@@ -195,11 +189,7 @@ impl Service {
                 query::user(view.store, caller.user)
             })
             .await?;
-        let value = indexed.value.ok_or(Failure::Unauthenticated)?;
-        Ok(Indexed {
-            value,
-            index: indexed.index,
-        })
+        indexed.found_or(Failure::Unauthenticated)
     }
 
     /// Changes the caller's name and privacy.
@@ -238,13 +228,7 @@ impl Service {
             },
         };
         let proposed = self.propose(caller.actor(), write, command).await?;
-        let Outcome::User(user) = proposed.outcome else {
-            return Err(unexpected());
-        };
-        Ok(Indexed {
-            value: user,
-            index: proposed.index,
-        })
+        outcome!(proposed, User)
     }
 
     /// Changes the caller's password and closes the caller's other sessions.

@@ -4,7 +4,7 @@
 //! The id lets a node that is behind know that it is: see `Service::recent`.
 
 use mesto_booking::{
-    Actor, Outcome,
+    Actor,
     accounts::{
         access::AccessCommand,
         token::{ApiToken, LastFour, Scopes},
@@ -18,7 +18,7 @@ use mesto_booking::{
 
 use super::{sessions::Secret, tokens::SecretToken};
 use crate::{
-    Caller, Consistency, Failure, Indexed, Service, Write, failure::unexpected, secrets::WithSecret,
+    Caller, Consistency, Failure, Indexed, Service, Write, secrets::WithSecret, write::outcome,
 };
 
 /// The prefix of every API token, by which people and secret scanners recognise it.
@@ -89,15 +89,10 @@ impl Service {
         let WithSecret {
             proposed, secret, ..
         } = issued.await?;
-        let Outcome::ApiToken(token) = proposed.outcome else {
-            return Err(unexpected());
-        };
-        let (id, secret) = (token.id, SecretToken::from_bytes(secret));
+        let token = outcome!(proposed, ApiToken)?;
+        let (id, secret) = (token.value.id, SecretToken::from_bytes(secret));
         let shown = Secret::new(Presented { id, secret }.reveal());
-        Ok(Indexed {
-            value: (token, shown),
-            index: proposed.index,
-        })
+        Ok(token.map(|token| (token, shown)))
     }
 
     /// Revokes an API token of the caller's.

@@ -1,7 +1,6 @@
 //! Invitations to register.
 
 use mesto_booking::{
-    Outcome,
     accounts::{access::AccessCommand, account::Role, invite::Invite},
     ids::InviteId,
     instant::DAY_MS,
@@ -12,7 +11,7 @@ use mesto_booking::{
 
 use super::{sessions::Secret, tokens::SecretToken};
 use crate::{
-    Admin, Consistency, Failure, Indexed, Service, Write, failure::unexpected, secrets::WithSecret,
+    Admin, Consistency, Failure, Indexed, Service, Write, secrets::WithSecret, write::outcome,
 };
 
 /// Separates the secrets of invitations from other derived secrets.
@@ -63,14 +62,9 @@ impl Service {
         let WithSecret {
             proposed, secret, ..
         } = issued.await?;
-        let Outcome::Invite(invite) = proposed.outcome else {
-            return Err(unexpected());
-        };
+
         let token = Secret::new(SecretToken::from_bytes(secret).reveal());
-        Ok(Indexed {
-            value: (invite, token),
-            index: proposed.index,
-        })
+        outcome!(proposed, Invite(invite) => (invite, token))
     }
 
     /// Takes an invitation back.

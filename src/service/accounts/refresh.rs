@@ -4,17 +4,14 @@
 //! idempotency key.
 
 use hmac::{Hmac, KeyInit, Mac};
-use mesto_booking::{
-    Actor, Command, DedupKey, Fingerprint, Outcome, Refusal, query, secret::TokenHash,
-};
+use mesto_booking::{Actor, Command, DedupKey, Fingerprint, Refusal, query, secret::TokenHash};
 use sha2::{Digest, Sha256};
 
 use super::{sessions::SignedIn, tokens::SecretToken};
 use crate::{
     Consistency, Context, Failure, Indexed, ReadView, Service,
     entropy::random,
-    failure::unexpected,
-    write::{IdempotencyKey, into_proposed},
+    write::{IdempotencyKey, into_proposed, outcome},
 };
 
 impl Service {
@@ -68,9 +65,7 @@ impl Service {
                     .await?
             }
         };
-        let Outcome::Session { id, user, .. } = proposed.outcome else {
-            return Err(unexpected());
-        };
+        let (id, user) = outcome!(proposed, Session { id, user, .. } => (id, user))?.value;
         // The old token is worth nothing from here on.
         let user = self
             .find(proposed.index, |view| query::user(view.store, user))

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 use hmac::{Hmac, KeyInit, Mac};
 use mesto_booking::{
-    Outcome, Refusal,
+    Refusal,
     accounts::{
         access::AccessCommand,
         second_factor::{FactorProof, STEP_MS, SecondFactor},
@@ -27,8 +27,8 @@ use subtle::ConstantTimeEq;
 
 use super::sessions::Secret;
 use crate::{
-    Admin, Caller, Consistency, Failure, Indexed, Service, Write, failure::unexpected,
-    limits::RECOVERY_CODES, rate_limiter::too_many, secrets::WithSecret,
+    Admin, Caller, Consistency, Failure, Indexed, Service, Write, limits::RECOVERY_CODES,
+    rate_limiter::too_many, secrets::WithSecret, write::outcome,
 };
 
 const SECRET_LABEL: &str = "second factor";
@@ -94,13 +94,7 @@ impl Service {
         let WithSecret {
             proposed, secret, ..
         } = issued.await?;
-        let Outcome::SecondFactor { .. } = proposed.outcome else {
-            return Err(unexpected());
-        };
-        Ok(Indexed {
-            value: NewFactor::new(email.as_ref(), &secret),
-            index: proposed.index,
-        })
+        outcome!(proposed, SecondFactor { .. } => NewFactor::new(email.as_ref(), &secret))
     }
 
     /// The email address that labels a key in an app. Requires a fresh sign-in, as showing a key does.

@@ -6,7 +6,7 @@
 use std::net::IpAddr;
 
 use mesto_booking::{
-    Actor, Command, DedupKey, Fingerprint, Outcome, Refusal,
+    Actor, Command, DedupKey, Fingerprint, Refusal,
     accounts::{
         account::{Credential, User},
         second_factor::{FactorProof, SecondFactor},
@@ -18,8 +18,10 @@ use mesto_booking::{
 
 use super::{passwords::Password, second_factor::prove, sessions::SignedIn, tokens::SecretToken};
 use crate::{
-    Consistency, Context, Failure, Indexed, ReadView, Service, failure::unexpected,
-    rate_limiter::too_many, secrets::SecretRequest, write::IdempotencyKey,
+    Consistency, Context, Failure, Indexed, ReadView, Service,
+    rate_limiter::too_many,
+    secrets::SecretRequest,
+    write::{IdempotencyKey, outcome},
 };
 
 /// Separates the refresh tokens of sign-ins from other derived secrets.
@@ -204,11 +206,8 @@ impl Service {
             }
             other => other,
         })?;
-        let Outcome::Session { id, .. } = issued.proposed.outcome else {
-            return Err(unexpected());
-        };
         Ok(Opened {
-            session: id,
+            session: outcome!(issued.proposed, Session { id, .. } => id)?.value,
             token: SecretToken::from_bytes(issued.secret),
             index: issued.proposed.index,
             again: issued.again,

@@ -1,7 +1,7 @@
 //! The keys that sign access tokens: creating the first one, and signing with the newest.
 
 use mesto_booking::{
-    Actor, Command, Outcome,
+    Actor, Command,
     accounts::account::SigningKey,
     data_key,
     ids::{KeyId, SessionId, UserId},
@@ -13,7 +13,7 @@ use super::{
     sessions::Secret,
     tokens::{self, Claims},
 };
-use crate::{Context, Failure, Service, Write, failure::unexpected};
+use crate::{Context, Failure, Service, Write, write::outcome};
 
 /// How much longer than an access token a retired key is valid: a node that is behind may still sign with it.
 const RETIRED_KEY_MARGIN_S: u64 = 60;
@@ -86,9 +86,7 @@ impl Service {
         let proposed = self
             .propose(Actor::System, &Write::unkeyed(context), command)
             .await?;
-        let Outcome::SigningKey(id) = proposed.outcome else {
-            return Err(unexpected());
-        };
+        let id = outcome!(proposed, SigningKey)?.value;
         self.find(proposed.index, |view| query::signing_key(view.store, id))
             .await
             .map_err(Failure::after)

@@ -1,7 +1,7 @@
 //! User administration: the user list, roles, suspension and password resets by the operator.
 
 use mesto_booking::{
-    Command, Fingerprint, Outcome,
+    Command, Fingerprint,
     accounts::{account::User, unproven::is_stranger},
     format::Added,
     ids::UserId,
@@ -13,8 +13,8 @@ use mesto_booking::{
 use super::{invites::RequestedRole, passwords::Password};
 use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
-    failure::unexpected,
     text::{self, AddressPrefix},
+    write::outcome,
 };
 
 /// Changes to an account, applied atomically.
@@ -143,25 +143,20 @@ impl Service {
             Some(None) => Ok(Some(None)),
             None => Ok(None),
         };
-        let proposed = match found.and_then(|user| Ok((user, role?, plan?))) {
-            Ok((user, role, plan)) => {
-                let command = Command::ChangeUser {
-                    user: user.value.id,
-                    role,
-                    disabled,
-                    plan: Added(plan),
-                    expected_version,
-                };
-                self.propose(admin.actor(), write, command).await?
-            }
-            // The address may have got another holder, or none, since the first attempt.
-            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
-        };
-        let Outcome::User(value) = proposed.outcome else {
-            return Err(unexpected());
-        };
-        let index = proposed.index;
-        Ok(Indexed { value, index })
+        let command = found.and_then(|user| {
+            Ok(Command::ChangeUser {
+                user: user.value.id,
+                role: role?,
+                disabled,
+                plan: Added(plan?),
+                expected_version,
+            })
+        });
+        // The address may have got another holder, or none, since the first attempt.
+        let proposed = self
+            .propose_or_replay(admin.actor(), write, command)
+            .await?;
+        outcome!(proposed, User)
     }
 
     /// Replaces a user's password and closes all their sessions, for the operator; `name` is an id or an email.
@@ -184,19 +179,15 @@ impl Service {
             key: write.key.clone(),
             fingerprint: Fingerprint::of(&[scope.as_bytes(), password_hash.expose().as_bytes()]),
         };
-        let proposed = match self.user(&operator, Consistency::Linearizable, name).await {
-            Ok(user) => {
-                let command = Command::ChangePassword {
-                    user: user.value.id,
-                    password_hash,
-                    expected_credential: None,
-                    keep_session: None,
-                };
-                self.propose(operator.actor(), &write, command).await?
-            }
-            Err(failure) => self.replay_or(operator.actor(), &write, failure).await?,
-        };
-        Ok(proposed.index)
+        let user = self.user(&operator, Consistency::Linearizable, name).await;
+        let command = user.map(|user| Command::ChangePassword {
+            user: user.value.id,
+            password_hash,
+            expected_credential: None,
+            keep_session: None,
+        });
+        let proposed = self.propose_or_replay(operator.actor(), &write, command);
+        Ok(proposed.await?.index)
     }
 
     /// Gives a user another role; `name` is an id or an email.
@@ -215,17 +206,11 @@ impl Service {
             (Ok(user), _) => Ok(Command::SetRoleOf { user, role }),
             _ => Err(Failure::NotFound("user")),
         };
-        let proposed = match self.role(admin, role).await.and_then(command) {
-            Ok(command) => self.propose(admin.actor(), write, command).await?,
-            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
-        };
-        let Outcome::User(user) = proposed.outcome else {
-            return Err(unexpected());
-        };
-        Ok(Indexed {
-            value: user,
-            index: proposed.index,
-        })
+        let command = self.role(admin, role).await.and_then(command);
+        let proposed = self
+            .propose_or_replay(admin.actor(), write, command)
+            .await?;
+        outcome!(proposed, User)
     }
 }
 

@@ -10,7 +10,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Command, Instant, Interval, Outcome, Placement, Refusal,
+    Command, Instant, Interval, Placement, Refusal,
     accounts::account::Role,
     bookings::{
         booking::{Booking, BookingStatus},
@@ -30,7 +30,7 @@ use super::{
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Refused, Service, Write,
-    failure::unexpected, write::Scheduled,
+    write::{Scheduled, outcome},
 };
 
 /// A booking to be made.
@@ -369,11 +369,8 @@ impl Service {
 
     /// Loads the details of a booking that was just decided.
     pub(crate) async fn show(&self, proposed: Proposed) -> Result<Indexed<ShownBooking>, Failure> {
-        let Proposed { index, outcome } = proposed;
-        let Outcome::Booking(booking) = outcome else {
-            return Err(unexpected());
-        };
-        let value = self.details(booking, index).await;
+        let Indexed { value, index } = outcome!(proposed, Booking)?;
+        let value = self.details(value, index).await;
         value
             .map(|value| Indexed { value, index })
             .map_err(Failure::after)

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Command, Instant, Interval, Outcome,
+    Command, Instant, Interval,
     accounts::account::{Role, User},
     bookings::{
         booking::{Booking, BookingStatus},
@@ -17,7 +17,7 @@ use mesto_booking::{
 use super::booking::{ShownBooking, shown};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
-    accounts::user_list::user_named, failure::unexpected,
+    accounts::user_list::user_named, failure::unexpected, write::outcome,
 };
 
 /// The filter, order and cursor of a list of bookings.
@@ -140,21 +140,7 @@ impl Service {
                 (self.replay_or(staff.actor(), write, failure).await?, utc)
             }
         };
-        let Outcome::BulkCancelled {
-            cancelled,
-            resume_at,
-        } = proposed.outcome
-        else {
-            return Err(unexpected());
-        };
-        Ok(Indexed {
-            value: BulkCancelled {
-                cancelled,
-                resume_at,
-                time_zone,
-            },
-            index: proposed.index,
-        })
+        outcome!(proposed, BulkCancelled { cancelled, resume_at } => BulkCancelled { cancelled, resume_at, time_zone })
     }
 }
 

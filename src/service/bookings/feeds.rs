@@ -9,7 +9,7 @@ use std::fmt::Display;
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use mesto_booking::{
-    Command, Instant, Interval, Outcome,
+    Command, Instant, Interval,
     accounts::account::User,
     bookings::booking::Booking,
     ids::DeskId,
@@ -23,9 +23,9 @@ use sha2::{Digest, Sha256};
 use super::ical::{Calendar, Event, Status};
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
-    failure::unexpected,
     limits::{FEED_DAYS_AHEAD, FEED_DAYS_BACK, FEED_ITEMS_MAX},
     secrets::WithSecret,
+    write::outcome,
 };
 
 /// Separates the tokens of feeds from other derived secrets.
@@ -84,17 +84,8 @@ impl Service {
         let WithSecret {
             proposed, secret, ..
         } = issued.await?;
-        let Outcome::Feed(feed) = proposed.outcome else {
-            return Err(unexpected());
-        };
-        let value = OpenFeed {
-            token: FeedToken(secret),
-            created_at: feed.created_at,
-        };
-        Ok(Indexed {
-            value,
-            index: proposed.index,
-        })
+        let token = FeedToken(secret);
+        outcome!(proposed, Feed(feed) => OpenFeed { token, created_at: feed.created_at })
     }
 
     /// Closes the caller's feed.

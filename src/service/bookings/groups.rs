@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::{
-    Command, Instant, Outcome, Placement,
+    Command, Instant, Placement,
     bookings::{
         booking::Booking,
         group_and_series::{Group, Seat},
@@ -22,6 +22,7 @@ use super::{
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected,
+    write::outcome,
 };
 
 /// A group to be made.
@@ -134,10 +135,9 @@ impl Service {
         caller: &Caller,
         proposed: Proposed,
     ) -> Result<Indexed<ShownGroup>, Failure> {
-        let Proposed { index, outcome } = proposed;
-        let Outcome::Group { group, bookings } = outcome else {
-            return Err(unexpected());
-        };
+        let Indexed { value, index } =
+            outcome!(proposed, Group { group, bookings } => (group, bookings))?;
+        let (group, bookings) = value;
         let shown = self.show_bookings(&bookings, index).await;
         let mut bookings = shown.map_err(Failure::after)?;
         let first = bookings.first().ok_or_else(unexpected)?;

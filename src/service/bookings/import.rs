@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::{
-    Command, Instant, Interval, Outcome, Refusal,
+    Command, Instant, Interval, Refusal,
     command::{GridRefusal, ImportRow},
     ids::{DeskId, UserId, ZoneId},
     instant::MINUTE_MS,
@@ -18,8 +18,8 @@ use super::placement::{beyond_the_calendar, in_list, interval};
 use crate::{
     Admin, Failure, Indexed, Proposed, ReadView, Service, Write,
     accounts::user_list::user_named,
-    failure::unexpected,
     spaces::schedule::{CHECKED_MS_MAX, Schedule},
+    write::outcome,
 };
 
 /// One row of an import.
@@ -122,21 +122,7 @@ fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result
 }
 
 fn imported(proposed: Proposed) -> Result<Indexed<Imported>, Failure> {
-    let Proposed { index, outcome } = proposed;
-    let Outcome::Imported {
-        accepted,
-        refused,
-        first_refusals,
-    } = outcome
-    else {
-        return Err(unexpected());
-    };
-    let value = Imported {
-        accepted,
-        refused,
-        first_refusals,
-    };
-    Ok(Indexed { value, index })
+    outcome!(proposed, Imported { accepted, refused, first_refusals } => Imported { accepted, refused, first_refusals })
 }
 
 pub(crate) fn on_grid(

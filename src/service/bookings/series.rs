@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Command, Instant, Outcome, Placement,
+    Command, Instant, Placement,
     bookings::{
         booking::Booking,
         group_and_series::{MAX_OCCURRENCES, Series},
@@ -28,7 +28,7 @@ use super::{
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected,
-    spaces::schedule::Schedule,
+    spaces::schedule::Schedule, write::outcome,
 };
 
 /// A series to be made.
@@ -125,10 +125,9 @@ impl Service {
         caller: &Caller,
         proposed: Proposed,
     ) -> Result<Indexed<ShownSeries>, Failure> {
-        let Proposed { index, outcome } = proposed;
-        let Outcome::Series { series, bookings } = outcome else {
-            return Err(unexpected());
-        };
+        let Indexed { value, index } =
+            outcome!(proposed, Series { series, bookings } => (series, bookings))?;
+        let (series, bookings) = value;
         let shown = self.show_bookings(&bookings, index).await;
         let mut bookings = shown.map_err(Failure::after)?;
         let first = bookings.first().ok_or_else(unexpected)?;

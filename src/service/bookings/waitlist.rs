@@ -4,7 +4,7 @@
 //! the schedule changes, the leader places the entries again.
 
 use mesto_booking::{
-    Actor, Command, Instant, Interval, Outcome, Placement,
+    Actor, Command, Instant, Interval, Placement,
     bookings::waitlist::{Wait, Wanted, ZonePlacements},
     ids::{DeskId, HallId, SpaceId, UserId, WaitId, ZoneId},
     query::{self, Waiting},
@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
-    failure::unexpected, limits::CATCH_UP_TRIES, spaces::schedule::Schedule, text::stored_amenity,
+    limits::CATCH_UP_TRIES, spaces::schedule::Schedule, text::stored_amenity, write::outcome,
 };
 use std::collections::BTreeSet;
 
@@ -119,10 +119,7 @@ impl Service {
         &self,
         proposed: Proposed,
     ) -> Result<Indexed<Waiting>, Failure> {
-        let Proposed { index, outcome } = proposed;
-        let Outcome::Waiting(wait) = outcome else {
-            return Err(unexpected());
-        };
+        let Indexed { value: wait, index } = outcome!(proposed, Waiting)?;
         let reached = self.replica.wait_applied(index, self.read_deadline());
         reached
             .await

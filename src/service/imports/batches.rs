@@ -3,7 +3,7 @@
 use std::{collections::VecDeque, sync::Arc, time::Duration};
 
 use mesto_booking::{
-    Actor, Command, Fingerprint, Outcome, Refusal, Stamp,
+    Actor, Command, Fingerprint, Refusal, Stamp,
     accounts::account::User,
     imports::{Batch, BatchOutcome, DryRun, RowOutcome},
     spaces::calendar::LocalDate,
@@ -18,8 +18,8 @@ use super::{
     unproven::{self, Warned},
 };
 use crate::{
-    Failure, Indexed, Proposed, Service, failure::unexpected, limits::SCHEDULE_RETRIES,
-    replica::ProposeError,
+    Failure, Indexed, Proposed, Service, limits::SCHEDULE_RETRIES, replica::ProposeError,
+    write::outcome,
 };
 
 /// How long a command is sent again while the cluster has no leader. An election is much shorter.
@@ -316,11 +316,8 @@ impl Job<'_> {
         if let Some(outcome) = prepared.outcome.take() {
             return Ok((prepared, outcome));
         }
-        let Proposed { index, outcome } = self.commit(prepared.batch.clone().into()).await?;
-        let Outcome::Batch(value) = outcome else {
-            return Err(unexpected());
-        };
-        Ok((prepared, Indexed { value, index }))
+        let proposed = self.commit(prepared.batch.clone().into()).await?;
+        Ok((prepared, outcome!(proposed, Batch)?))
     }
 
     /// Proposes one command of the import, through a failover too. Waits until this node has applied it, and then pauses.

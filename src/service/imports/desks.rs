@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Command, Outcome,
+    Command,
     format::Added,
     ids::{HallId, SpaceId},
     query,
@@ -24,7 +24,7 @@ use super::{
     report::{RowError, Tally, check_space, parse},
 };
 use crate::{
-    Failure, Indexed, Service, failure::unexpected, spaces::layout::preflight::hall_too_large, text,
+    Failure, Indexed, Service, spaces::layout::preflight::hall_too_large, text, write::outcome,
 };
 
 /// This many desks with the longest amenities fit into one command, together with their hall.
@@ -367,9 +367,8 @@ impl Floor {
         let names_seen = Added(job.service.names_seen(digest).0.filter(|_| is_new));
         let command = self.command(space, desks, names_seen);
         let proposed = job.commit(command).await?;
-        let Outcome::Hall { id, zones, version } = proposed.outcome else {
-            return Err(unexpected());
-        };
+        let (id, zones, version) =
+            outcome!(proposed, Hall { id, zones, version } => (id, zones, version))?.value;
         names.extend(is_new.then(|| self.hall.name.clone()));
         (self.id, self.version) = (Some(id), Some(version));
         for (draft, id) in self.hall.zones.iter_mut().zip(zones) {

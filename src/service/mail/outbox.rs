@@ -1,7 +1,7 @@
 //! The email outbox: its state, the proposals of the [`Mailer`](super::mailer::Mailer), and administrators' actions on failed emails.
 
 use mesto_booking::{
-    Actor, Command, Instant, Outcome,
+    Actor, Command, Instant,
     format::{self, Since},
     ids::EmailId,
     ledger::Event,
@@ -13,7 +13,7 @@ use mesto_booking::{
 use super::{QueueStatus, SendError};
 use crate::{
     Admin, Caller, Consistency, Context, Failure, Indexed, ReadView, Service, Write,
-    failure::unexpected,
+    write::{Proposed, outcome},
 };
 
 #[derive(Debug, Clone, Copy)]
@@ -60,13 +60,13 @@ impl Service {
         &self,
         context: &Context,
         command: MailCommand,
-    ) -> Result<Outcome, Failure> {
+    ) -> Result<Proposed, Failure> {
         let write = Write::unkeyed(context);
         let proposed = self.propose(Actor::System, &write, command.into()).await?;
         self.replica
             .wait_applied(proposed.index, self.read_deadline())
             .await?;
-        Ok(proposed.outcome)
+        Ok(proposed)
     }
 
     /// Advances the mail cursor and returns its position, which differs if another proposal moved it first.
@@ -78,10 +78,8 @@ impl Service {
         failed: Vec<SendAttempt>,
     ) -> Result<u64, Failure> {
         let command = MailCommand::AdvanceMail { from, to, failed };
-        match self.propose_mail(context, command).await? {
-            Outcome::Cursor(cursor) => Ok(cursor),
-            _ => Err(unexpected()),
-        }
+        let proposed = self.propose_mail(context, command).await?;
+        Ok(outcome!(proposed, Cursor)?.value)
     }
 
     /// Records the results of retries, if there are any.

@@ -74,17 +74,15 @@ impl Service {
             };
             owner.map(find).transpose()
         });
-        let proposed = match found.await?.value {
-            Ok(owner) => {
-                let assign = MembershipCommand::AssignDesk {
-                    desk,
-                    owner,
-                    active,
-                };
-                self.propose(admin.actor(), write, command(assign)).await?
-            }
-            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
+        let assign = |owner| MembershipCommand::AssignDesk {
+            desk,
+            owner,
+            active,
         };
+        let command = found.await?.value.map(assign).map(command);
+        let proposed = self
+            .propose_or_replay(admin.actor(), write, command)
+            .await?;
         self.after(&proposed, |view| query::desk(view.store, desk))
             .await
     }
@@ -133,17 +131,13 @@ impl Service {
         let shown = |view: &ReadView<'_>| assigned(view, query::desk(view.store, desk)?);
         let found = self.read_own(caller, Consistency::Linearizable, shown);
         let found = found.await?.value.ok_or(Failure::NotFound("desk"));
-        let proposed = match found.and_then(|found| absence.in_space(&found.space)) {
-            Ok(interval) => {
-                let command = command(match action {
-                    ReleaseAction::Release => MembershipCommand::ReleaseDesk { desk, interval },
-                    ReleaseAction::TakeBack => MembershipCommand::TakeBackDesk { desk, interval },
-                });
-                self.propose(caller.actor(), write, command).await?
-            }
-            Err(failure) => self.replay_or(caller.actor(), write, failure).await?,
-        };
-        self.after(&proposed, shown).await
+        let interval = found.and_then(|found| absence.in_space(&found.space));
+        let change = interval.map(|interval| match action {
+            ReleaseAction::Release => MembershipCommand::ReleaseDesk { desk, interval },
+            ReleaseAction::TakeBack => MembershipCommand::TakeBackDesk { desk, interval },
+        });
+        let proposed = self.propose_or_replay(caller.actor(), write, change.map(command));
+        self.after(&proposed.await?, shown).await
     }
 }
 

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Outcome,
     ids::{MembershipPlanId, SpaceId, UserId, ZoneId},
     memberships::{
         MembershipCommand,
@@ -17,9 +16,9 @@ use mesto_booking::{
 use super::{all_spaces, command};
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
-    failure::unexpected,
     spaces::{local_time::LocalTime, names::zones_named},
     text,
+    write::outcome,
 };
 
 /// Changes to a plan, with its spaces and zones as the client named them.
@@ -104,15 +103,11 @@ impl Service {
                 expected_version,
             }))
         });
-        let proposed = match prepared.await?.value {
-            Ok(command) => self.propose(admin.actor(), write, command).await?,
-            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
-        };
-        let Outcome::MembershipPlan(value) = proposed.outcome else {
-            return Err(unexpected());
-        };
-        let index = proposed.index;
-        Ok(Indexed { value, index })
+        let command = prepared.await?.value;
+        let proposed = self
+            .propose_or_replay(admin.actor(), write, command)
+            .await?;
+        outcome!(proposed, MembershipPlan)
     }
 
     /// Deletes a plan, by id or name.
@@ -125,15 +120,10 @@ impl Service {
         write: &Write,
         name: &str,
     ) -> Result<u64, Failure> {
-        let proposed = match self.plan(admin, Consistency::Linearizable, name).await {
-            Ok(found) => {
-                let plan = found.value.id;
-                let command = command(MembershipCommand::DeletePlan { plan });
-                self.propose(admin.actor(), write, command).await?
-            }
-            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
-        };
-        Ok(proposed.index)
+        let plan = self.plan(admin, Consistency::Linearizable, name).await;
+        let command = plan.map(|it| command(MembershipCommand::DeletePlan { plan: it.value.id }));
+        let proposed = self.propose_or_replay(admin.actor(), write, command);
+        Ok(proposed.await?.index)
     }
 
     /// The id of the plan that the field `plan` of a request names.

@@ -1,7 +1,7 @@
 //! Desk blocks: creating, listing and removing them. For administrators and the front desk of the space.
 
 use mesto_booking::{
-    Command, Outcome,
+    Command,
     ids::BlockId,
     query::{self, BlockCursor, Page},
     spaces::{
@@ -11,7 +11,7 @@ use mesto_booking::{
     text::TimeZoneName,
 };
 
-use crate::{Consistency, Failure, Indexed, Proposed, Service, Staff, Write, failure::unexpected};
+use crate::{Consistency, Failure, Indexed, Proposed, Service, Staff, Write, write::outcome};
 
 /// A block to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -63,22 +63,11 @@ impl Service {
                 (proposed, zone)
             }
         };
-        let Proposed { index, outcome } = proposed;
-        let Outcome::Blocked {
-            block,
-            bookings_cancelled,
-        } = outcome
-        else {
-            return Err(unexpected());
-        };
-        let shown = ShownBlock {
+        let shown = |block| ShownBlock {
             block,
             time_zone: zone,
         };
-        Ok(Indexed {
-            value: (shown, bookings_cancelled),
-            index,
-        })
+        outcome!(proposed, Blocked { block, bookings_cancelled } => (shown(block), bookings_cancelled))
     }
 
     /// Removes a block; its desks can be booked again, as far as no other block holds them.
@@ -92,15 +81,10 @@ impl Service {
         space: &str,
         block: BlockId,
     ) -> Result<u64, Failure> {
-        let proposed = match self.space_of(staff, space).await {
-            Ok(space) => {
-                let space = space.id;
-                let command = Command::DeleteBlock { space, block };
-                self.propose(staff.actor(), write, command).await?
-            }
-            Err(failure) => self.replay_or(staff.actor(), write, failure).await?,
-        };
-        Ok(proposed.index)
+        let space = self.space_of(staff, space).await.map(|space| space.id);
+        let command = space.map(|space| Command::DeleteBlock { space, block });
+        let proposed = self.propose_or_replay(staff.actor(), write, command);
+        Ok(proposed.await?.index)
     }
 
     /// Lists a space's blocks, oldest first and including recently ended ones, with the cursor of the next page.
@@ -147,10 +131,8 @@ impl Service {
 
     /// The time zone in which to show a block that was made before.
     fn zone_of(&self, proposed: &Proposed) -> Result<TimeZoneName, Failure> {
-        let Outcome::Blocked { block, .. } = &proposed.outcome else {
-            return Err(unexpected());
-        };
-        let indexed = self.read_local(|view| query::space(view.store, block.space))?;
+        let space = outcome!(proposed, Blocked { ref block, .. } => block.space)?.value;
+        let indexed = self.read_local(|view| query::space(view.store, space))?;
         indexed
             .value
             .map(|space| space.details.time_zone)

@@ -154,11 +154,10 @@ impl Service {
             let whole = self.whole_space(view, query::space_id(view.store, space)?)?;
             Some(day(view, &whole, which, moving))
         });
-        let indexed = indexed.await?;
-        Ok(Indexed {
-            value: indexed.value.ok_or(Failure::NotFound("space"))??,
-            index: indexed.index,
-        })
+        indexed
+            .await?
+            .found_or(Failure::NotFound("space"))?
+            .transpose()
     }
 
     /// As [`Self::days`] from this node's state, for the page of a booking. Its space may be archived by now.

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::{
-    Command, Outcome, Refusal,
+    Command, Refusal,
     ids::{DeskId, SpaceId, ZoneId},
     query::{self, Page},
     spaces::layout::{Desk, FloorDraft, Hall, Space, SpaceDetails, ZoneRules},
@@ -17,8 +17,8 @@ use super::{
     names::{NAME_RETRIES, halls_named, have_names_changed, resolve_floor},
 };
 use crate::{
-    Admin, Consistency, Failure, Indexed, Proposed, ReadView, Service, Staff, Write,
-    failure::unexpected, text, write::into_proposed,
+    Admin, Consistency, Failure, Indexed, Proposed, ReadView, Service, Staff, Write, text,
+    write::{into_proposed, outcome},
 };
 
 /// How often a change of a space is retried after a concurrent change.
@@ -123,9 +123,7 @@ impl Service {
                 proposed => break proposed?,
             }
         };
-        let Outcome::Space { id, .. } = proposed.outcome else {
-            return Err(unexpected());
-        };
+        let id = outcome!(proposed, Space { id, .. } => id)?.value;
         let changed = self.after(&proposed, |view| {
             let space = query::space(view.store, id)?;
             Some(whole(view.store, space))
@@ -200,20 +198,15 @@ impl Service {
         };
         let mut retries = 0;
         let proposed = loop {
-            let proposed = match self.read_as_admin(admin, prepare).await?.value {
-                Ok(command) => self.propose(admin.actor(), write, command).await,
-                Err(failure) => self.replay_or(admin.actor(), write, failure).await,
-            };
-            match proposed {
+            let command = self.read_as_admin(admin, prepare).await?.value;
+            match self.propose_or_replay(admin.actor(), write, command).await {
                 Err(failure) if have_names_changed(&failure) && retries < NAME_RETRIES => {
                     retries += 1;
                 }
                 proposed => break proposed?,
             }
         };
-        let Outcome::Hall { id, .. } = proposed.outcome else {
-            return Err(unexpected());
-        };
+        let id = outcome!(proposed, Hall { id, .. } => id)?.value;
         self.after(&proposed, |view| {
             query::hall(view.store, id).map(|hall| floor(view, hall))
         })

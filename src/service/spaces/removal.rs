@@ -3,7 +3,7 @@
 //! A large removal takes several log entries. With a client's key, each has a key derived from it, so a retry gets the same result.
 
 use mesto_booking::{
-    Command, Outcome,
+    Command,
     format::Since,
     ids::DeskId,
     query,
@@ -16,8 +16,8 @@ use mesto_booking::{
 
 use super::{floors::hall_named, layout::whole_with_archived};
 use crate::{
-    Admin, Consistency, Failure, Indexed, ReadView, Service, Write, failure::unexpected,
-    write::into_proposed,
+    Admin, Consistency, Failure, Indexed, ReadView, Service, Write,
+    write::{into_proposed, outcome},
 };
 
 /// The most log entries of one request. A removal that needs more is finished by asking again.
@@ -121,13 +121,7 @@ impl Service {
             };
             let proposed =
                 proposed.map_err(|failure| if step == 0 { failure } else { failure.after() })?;
-            let Outcome::Removed {
-                state,
-                bookings_cancelled,
-            } = proposed.outcome
-            else {
-                return Err(unexpected());
-            };
+            let (state, bookings_cancelled) = outcome!(proposed, Removed { state, bookings_cancelled } => (state, bookings_cancelled))?.value;
             cancelled += bookings_cancelled;
             let RemovalState::Unfinished(next) = state else {
                 let value = Removed {
@@ -154,17 +148,13 @@ impl Service {
         write: &Write,
         name: TargetName<'_>,
     ) -> Result<u64, Failure> {
-        let proposed = match self.locate(admin, Consistency::Linearizable, name).await {
-            Ok(found) => {
-                let command = Command::Restore {
-                    since: Since,
-                    target: found.value.target(),
-                };
-                self.propose(admin.actor(), write, command).await?
-            }
-            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
-        };
-        Ok(proposed.index)
+        let found = self.locate(admin, Consistency::Linearizable, name).await;
+        let command = found.map(|found| Command::Restore {
+            since: Since,
+            target: found.value.target(),
+        });
+        let proposed = self.propose_or_replay(admin.actor(), write, command);
+        Ok(proposed.await?.index)
     }
 
     /// The space, hall or desk with this name, archived or not.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::{
-    Actor, Outcome,
+    Actor,
     ids::{MessageId, SpaceId, UserId, WebhookId},
     instant::HOUR_MS,
     ledger::{Event, EventKind},
@@ -16,7 +16,7 @@ use url::Url;
 use super::ssrf::could_ever_call;
 use crate::{
     Admin, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
-    failure::unexpected,
+    write::outcome,
 };
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -100,15 +100,10 @@ impl Service {
             Ok(()) => space.await,
             Err(failure) => Err(failure),
         };
-        let proposed = match ready {
-            Ok(space) => {
-                let (url, kinds) = (wanted.url, wanted.kinds);
-                let command = WebhookCommand::Create { space, url, kinds };
-                self.propose(admin.actor(), write, command.into()).await?
-            }
-            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
-        };
-        self.with_secret(proposed.outcome, proposed.index).await
+        let (url, kinds) = (wanted.url, wanted.kinds);
+        let command = ready.map(|space| WebhookCommand::Create { space, url, kinds }.into());
+        let proposed = self.propose_or_replay(admin.actor(), write, command);
+        self.with_secret(proposed.await?).await
     }
 
     /// Gives a webhook a new secret, shown as at first; the old one signs too for as long as asked.
@@ -125,18 +120,18 @@ impl Service {
             overlap_ms: u64::from(overlap_hours) * HOUR_MS,
         };
         let proposed = self.propose(admin.actor(), write, command.into()).await?;
-        self.with_secret(proposed.outcome, proposed.index).await
+        self.with_secret(proposed).await
     }
 
     /// Returns the webhook with its secret, which is derived from a key that is stored when the first webhook is created.
     async fn with_secret(
         &self,
-        outcome: Outcome,
-        index: u64,
+        proposed: Proposed,
     ) -> Result<Indexed<(Webhook, SigningSecret)>, Failure> {
-        let Outcome::Webhook(webhook) = outcome else {
-            return Err(unexpected());
-        };
+        let Indexed {
+            value: webhook,
+            index,
+        } = outcome!(proposed, Webhook)?;
         // This node may not have applied the decision yet.
         let deadline = self.read_deadline();
         let applied = self.replica.wait_applied(index, deadline).await;
@@ -167,7 +162,7 @@ impl Service {
     ) -> Result<Indexed<Webhook>, Failure> {
         if let Some(Err(failure)) = change.url.as_ref().map(|url| self.check_callable(url)) {
             let first = self.replay_or(admin.actor(), write, failure).await?;
-            return changed(first);
+            return outcome!(first, Webhook);
         }
         let command = WebhookCommand::Change {
             webhook,
@@ -213,7 +208,7 @@ impl Service {
         command: WebhookCommand,
     ) -> Result<Indexed<Webhook>, Failure> {
         let proposed = self.propose(admin.actor(), write, command.into()).await?;
-        changed(proposed)
+        outcome!(proposed, Webhook)
     }
 
     /// Refuses an address that no delivery could ever go to.
@@ -239,11 +234,7 @@ impl Service {
     ) -> Result<Indexed<MessageId>, Failure> {
         let command = WebhookCommand::Ping { webhook };
         let proposed = self.propose(admin.actor(), write, command.into()).await?;
-        let Outcome::Message(value) = proposed.outcome else {
-            return Err(unexpected());
-        };
-        let index = proposed.index;
-        Ok(Indexed { value, index })
+        outcome!(proposed, Message)
     }
 
     pub async fn delete_webhook(
@@ -334,11 +325,7 @@ impl Service {
         let proposed = self
             .propose(Actor::System, &Write::unkeyed(context), command.into())
             .await?;
-        let Outcome::Cursor(value) = proposed.outcome else {
-            return Err(unexpected());
-        };
-        let index = proposed.index;
-        Ok(Indexed { value, index })
+        outcome!(proposed, Cursor)
     }
 }
 
@@ -382,14 +369,6 @@ fn due(
         again: again.collect(),
         new,
     })
-}
-
-/// A webhook as a command has left it.
-fn changed(Proposed { index, outcome }: Proposed) -> Result<Indexed<Webhook>, Failure> {
-    match outcome {
-        Outcome::Webhook(value) => Ok(Indexed { value, index }),
-        _ => Err(unexpected()),
-    }
 }
 
 fn message(view: &ReadView<'_>, id: MessageId, event: Event) -> Message {

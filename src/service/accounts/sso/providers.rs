@@ -1,7 +1,6 @@
 //! Administration of single sign-on: identity providers, turning passwords off, and unlinking identities.
 
 use mesto_booking::{
-    Outcome,
     accounts::{
         account::Role,
         sso::{DEFAULT_SESSION_HOURS, Provider, ProviderSettings, SsoCommand},
@@ -16,7 +15,7 @@ use mesto_booking::{
 use crate::{
     Admin, Consistency, Failure, Indexed, Service, Write,
     accounts::{invites::RequestedRole, sessions::Secret},
-    failure::unexpected,
+    write::outcome,
 };
 
 pub const DEFAULT_SCOPES: [&str; 2] = ["email", "profile"];
@@ -105,13 +104,7 @@ impl Service {
             }
             Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
         };
-        let Outcome::Provider(provider) = proposed.outcome else {
-            return Err(unexpected());
-        };
-        Ok(Indexed {
-            value: *provider,
-            index: proposed.index,
-        })
+        outcome!(proposed, Provider(provider) => *provider)
     }
 
     /// The provider as it is, and its new settings.
@@ -274,16 +267,10 @@ impl Service {
         write: &Write,
         name: &str,
     ) -> Result<u64, Failure> {
-        let proposed = match self.user(admin, Consistency::Linearizable, name).await {
-            Ok(found) => {
-                let command = SsoCommand::Unlink {
-                    user: found.value.id,
-                };
-                self.propose(admin.actor(), write, command.into()).await?
-            }
-            Err(failure) => self.replay_or(admin.actor(), write, failure).await?,
-        };
-        Ok(proposed.index)
+        let user = self.user(admin, Consistency::Linearizable, name).await;
+        let command = user.map(|it| SsoCommand::Unlink { user: it.value.id }.into());
+        let proposed = self.propose_or_replay(admin.actor(), write, command);
+        Ok(proposed.await?.index)
     }
 }
 

@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 
 use mesto_booking::{
-    Actor, DedupKey, Fingerprint, Outcome, Refusal,
+    Actor, DedupKey, Fingerprint, Refusal,
     accounts::{
         account::Role,
         second_factor::FactorProof,
@@ -18,12 +18,11 @@ use subtle::ConstantTimeEq;
 pub use super::cookie::Started;
 use super::{NoAddress, ProviderError, callback_path};
 use crate::{
-    Caller, Consistency, Context, Failure, Indexed, Proposed, Service,
+    Caller, Consistency, Context, Failure, Indexed, Service,
     accounts::{second_factor::prove, sessions::SignedIn, tokens::SecretToken},
     entropy::random,
-    failure::unexpected,
     rate_limiter::too_many,
-    write::into_proposed,
+    write::{into_proposed, outcome},
 };
 
 /// How long a person has from the button to the session.
@@ -266,14 +265,8 @@ impl Service {
                     .await?
             }
         };
-        let Proposed {
-            index,
-            outcome: Outcome::Session { id, user, .. },
-        } = proposed
-        else {
-            return Err(unexpected().into());
-        };
-        let user = self.find(index, |view| query::user(view.store, user));
+        let (id, user) = outcome!(proposed, Session { id, user, .. } => (id, user))?.value;
+        let user = self.find(proposed.index, |view| query::user(view.store, user));
         let user = user.await.map_err(Failure::after)?;
         let access_token = self.access_token(&signing_key, user.id, id)?;
         Ok(self.signed_in(access_token, attempt.refresh_token.clone(), user))

@@ -12,7 +12,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
-    Command, Outcome, Refusal,
+    Command, Refusal,
     command::MAX_DESKS_PER_COMMAND,
     format::Added,
     ids::{HallId, SpaceId, ZoneId},
@@ -28,8 +28,8 @@ use mesto_booking::{
 use super::{WholeSpace, preflight, whole, whole_with_archived};
 use crate::{
     Admin, Failure, Indexed, Proposed, ReadView, Service, Write,
-    failure::unexpected,
     spaces::names::{NAME_RETRIES, have_names_changed, resolve_halls},
+    write::outcome,
 };
 
 /// How often one step is repeated because its item was created concurrently.
@@ -340,11 +340,7 @@ impl<'a> Work<'a> {
         let indexed = self.service.read_local(|view| {
             query::space(view.store, space).map(|space| whole(view.store, space))
         })?;
-        let value = indexed.value.ok_or(Failure::NotFound("space"))?;
-        Ok(Indexed {
-            value,
-            index: indexed.index,
-        })
+        indexed.found_or(Failure::NotFound("space"))
     }
 
     async fn present(&self, space: SpaceId) -> Result<WholeSpace, Failure> {
@@ -405,13 +401,9 @@ impl<'a> Work<'a> {
             },
         };
         let step: [&[u8]; 3] = [b"hall", name.as_str().as_bytes(), &[attempt]];
-        match self.step(&step, command).await?.outcome {
-            Outcome::Hall { id, zones, .. } => {
-                self.made_halls.extend(hall.is_none().then_some(name));
-                Ok((id, zones))
-            }
-            _ => Err(unexpected()),
-        }
+        let proposed = self.step(&step, command).await?;
+        self.made_halls.extend(hall.is_none().then_some(name));
+        Ok(outcome!(proposed, Hall { id, zones, .. } => (id, zones))?.value)
     }
 
     /// The desks page by page. The pages are those of the plan, so that a retry cuts them in the same places.
@@ -505,10 +497,8 @@ fn was_made_meanwhile(failure: &Failure) -> bool {
 
 /// Returns the space that was put, and whether this proposal created it. An id contains the index of the entry that created it.
 fn space_of(proposed: &Proposed) -> Result<(SpaceId, bool), Failure> {
-    match proposed.outcome {
-        Outcome::Space { id, .. } => Ok((id, id == SpaceId::assigned(proposed.index, 0))),
-        _ => Err(unexpected()),
-    }
+    let id = outcome!(proposed, Space { id, .. } => id)?.value;
+    Ok((id, id == SpaceId::assigned(proposed.index, 0)))
 }
 
 pub(super) fn is_as_drafted(hall: &Hall, whole: &WholeSpace, draft: &HallDraft) -> bool {
