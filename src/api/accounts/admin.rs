@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use axum::{extract::State, http::HeaderMap};
+use axum::extract::State;
 use mesto_booking::query::{UserCursor, UserFilter};
 use mesto_service::{Failure, accounts::user_list::UserChange};
 
@@ -13,8 +13,8 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        Administrator, Json, NoParameters, Operator, PageOf, Parameters, PathText, Query, RawQuery,
-        address_in_query, bad_query, if_match,
+        Administrator, IfMatch, Json, NoParameters, Operator, PageOf, Paging, Parameters, PathText,
+        Query, RawQuery, address_in_query, bad_query,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -38,8 +38,7 @@ pub(crate) struct UserQuery {
         ("role" = Option<String>, Query, description = "`member`, `front_desk` or `admin`", pattern = "^(member|front_desk|admin)$"),
         ("status" = Option<String>, Query, description = "`active`, `disabled` or `erased`", pattern = "^(active|disabled|erased)$"),
         ("email" = Option<String>, Query, description = "The beginning of the address; letter case does not count", min_length = 1, max_length = 254),
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+        Paging,
     ),
     responses((status = 200, description = "A page of accounts", body = ListBody<UserBody>)))]
 pub(crate) async fn list(
@@ -56,9 +55,8 @@ pub(crate) async fn list(
         .service
         .users(&admin, query.consistency, &filter, after.as_ref(), limit)
         .await?;
-    Ok(JsonResponse::ok(result, |page| ListBody {
-        items: page.items.iter().map(UserBody::show).collect(),
-        next_cursor: page.next.map(|next| Cursor(next).to_string()),
+    Ok(JsonResponse::ok(result, |page| {
+        ListBody::new(&page.items, page.next.map(Cursor), UserBody::show)
     }))
 }
 
@@ -118,10 +116,7 @@ pub(crate) async fn show(
 ///
 /// Changes its role, its status and its membership plan in one step. Suspending an account closes its sessions; its bookings stay.
 #[utoipa::path(patch, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "change_user", request_body = UserChangeRequest,
-    params(
-        ("user" = String, Path, description = "The user's id or email address"),
-        ("If-Match" = Option<String>, Header, description = "Only if the account still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
-    ),
+    params(("user" = String, Path, description = "The user's id or email address"), IfMatch),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (status = 403, description = "`email_unverified`: a plan for an address that must be verified first"),
@@ -131,10 +126,10 @@ pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(user): PathText,
-    headers: HeaderMap,
+    if_match: IfMatch,
     request: Json<UserChangeRequest>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
-    let change = request.value.parse(if_match(&headers)?)?;
+    let change = request.value.parse(if_match.version()?)?;
     let result = app
         .service
         .change_user(&admin, &request.write, &user, change)
@@ -147,10 +142,7 @@ pub(crate) async fn change(
 /// `front_desk` needs a space. The user can then see and manage that space's bookings and blocks. Anybody can register an
 /// address, so check `email_verified` first.
 #[utoipa::path(put, path = "/api/v1/admin/users/{user}/role", tag = "admin", operation_id = "set_user_role", request_body = RoleChange,
-    params(
-        ("user" = String, Path, description = "The user's id or email address"),
-        ("If-Match" = Option<String>, Header, description = "Only if the account still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
-    ),
+    params(("user" = String, Path, description = "The user's id or email address"), IfMatch),
     responses(
         (status = 200, description = "The user as it is now", body = UserBody),
         (status = 412, description = "`version_mismatch`"),
@@ -159,11 +151,11 @@ pub(crate) async fn set_role(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(user): PathText,
-    headers: HeaderMap,
+    if_match: IfMatch,
     request: Json<RoleChange>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
     let (role, write) = (request.value.parse()?, &request.write);
-    let result = match if_match(&headers)? {
+    let result = match if_match.version()? {
         None => app.service.set_role(&admin, write, &user, &role).await?,
         expected_version => {
             let change = UserChange {

@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use axum::{Extension, extract::State, http::HeaderMap};
+use axum::{Extension, extract::State};
 use mesto_service::Context;
 
 use super::wire::account::{ExportBody, PasswordChange, Profile, UserBody};
 use crate::{
     App,
-    extract::{Json, NoBody, NoParameters, Query, SignedIn, SigningOut, if_match},
+    extract::{IfMatch, Json, NoBody, NoParameters, Query, SignedIn, SigningOut},
     problem::Problem,
     response::{JsonResponse, NoContent},
 };
@@ -28,7 +28,7 @@ pub(crate) async fn show(
 
 /// Change my account
 #[utoipa::path(patch, path = "/api/v1/me", tag = "me", operation_id = "change_me", request_body = Profile,
-    params(("If-Match" = Option<String>, Header, description = "Only if the account still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#)),
+    params(IfMatch),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (status = 412, description = "`version_mismatch`"),
@@ -36,10 +36,10 @@ pub(crate) async fn show(
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    headers: HeaderMap,
+    if_match: IfMatch,
     request: Json<Profile>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
-    let expected_version = if_match(&headers)?;
+    let expected_version = if_match.version()?;
     let change = request.value.parse()?;
     let result = app
         .service

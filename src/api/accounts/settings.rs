@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use axum::{extract::State, http::HeaderMap};
+use axum::extract::State;
 use mesto_booking::ids::InviteId;
 
 use super::wire::settings::{
@@ -11,7 +11,8 @@ use super::wire::settings::{
 use crate::{
     App,
     extract::{
-        Administrator, Json, NoBody, NoParameters, PageOf, PathText, Query, id_in_path, if_match,
+        Administrator, IfMatch, Json, NoBody, NoParameters, PageOf, Paging, PathText, Query,
+        id_in_path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -38,7 +39,7 @@ pub(crate) async fn show(
 ///
 /// Omitted settings keep their values. Changes apply from the log entry that makes them.
 #[utoipa::path(patch, path = "/api/v1/admin/settings", tag = "admin", operation_id = "change_settings", request_body = SettingsPatch,
-    params(("If-Match" = Option<String>, Header, description = "Only if the settings still have this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#)),
+    params(IfMatch),
     responses(
         (status = 200, description = "The settings as they are now", body = SettingsBody),
         (status = 412, description = "`version_mismatch`"),
@@ -46,10 +47,10 @@ pub(crate) async fn show(
 pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    headers: HeaderMap,
+    if_match: IfMatch,
     request: Json<SettingsPatch>,
 ) -> Result<JsonResponse<SettingsBody>, Problem> {
-    let change = request.value.parse(if_match(&headers)?)?;
+    let change = request.value.parse(if_match.version()?)?;
     let result = app
         .service
         .change_settings(&admin, &request.write, change)
@@ -87,10 +88,7 @@ pub(crate) async fn create_invite(
 ///
 /// Oldest first; including those that were used or expired recently.
 #[utoipa::path(get, path = "/api/v1/admin/invites", tag = "admin", operation_id = "list_invites",
-    params(
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
-    ),
+    params(Paging),
     responses((status = 200, description = "A page of invitations", body = ListBody<InviteBody>)))]
 pub(crate) async fn invites(
     State(app): State<Arc<App>>,
@@ -102,9 +100,8 @@ pub(crate) async fn invites(
         .service
         .invites(&admin, query.consistency, cursor, limit)
         .await?;
-    Ok(JsonResponse::ok(result, |page| ListBody {
-        items: page.items.iter().map(InviteBody::show).collect(),
-        next_cursor: page.next.map(|next| next.to_string()),
+    Ok(JsonResponse::ok(result, |page| {
+        ListBody::new(&page.items, page.next, InviteBody::show)
     }))
 }
 

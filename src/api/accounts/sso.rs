@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use axum::{extract::State, http::HeaderMap};
+use axum::extract::State;
 use mesto_booking::ids::ProviderId;
 
 use super::wire::sso::{
@@ -11,7 +11,8 @@ use super::wire::sso::{
 use crate::{
     App,
     extract::{
-        Administrator, Json, NoBody, NoParameters, PageOf, PathText, Query, id_in_path, if_match,
+        Administrator, IfMatch, Json, NoBody, NoParameters, PageOf, Paging, PathText, Query,
+        id_in_path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -46,29 +47,18 @@ pub(crate) async fn create(
 ///
 /// Oldest first.
 #[utoipa::path(get, path = "/api/v1/admin/identity-providers", tag = "admin", operation_id = "list_identity_providers",
-    params(
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
-    ),
+    params(Paging),
     responses((status = 200, description = "A page of providers", body = ListBody<IdentityProviderBody>)))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     query: Query<PageOf<ProviderId>>,
 ) -> Result<JsonResponse<ListBody<IdentityProviderBody>>, Problem> {
-    let PageOf { cursor, limit } = query.value;
     let result = app.service.providers(&admin, query.consistency).await?;
-    Ok(JsonResponse::ok(result, |mut providers| {
-        providers.retain(|it| Some(it.id) > cursor);
-        let last = (providers.len() > limit).then(|| &providers[limit - 1]);
-        ListBody {
-            items: providers
-                .iter()
-                .take(limit)
-                .map(IdentityProviderBody::show)
-                .collect(),
-            next_cursor: last.map(|it| it.id.to_string()),
-        }
+    Ok(JsonResponse::ok(result, |all| {
+        query
+            .value
+            .cut(&all, |it| it.id, IdentityProviderBody::show)
     }))
 }
 
@@ -93,10 +83,7 @@ pub(crate) async fn show(
 ///
 /// A field that is left out stays as it is. Sending `issuer` checks discovery again.
 #[utoipa::path(patch, path = "/api/v1/admin/identity-providers/{id}", tag = "admin", operation_id = "change_identity_provider", request_body = IdentityProviderChange,
-    params(
-        ("id" = String, Path, description = "The provider's id"),
-        ("If-Match" = Option<String>, Header, description = "Only if the provider still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
-    ),
+    params(("id" = String, Path, description = "The provider's id"), IfMatch),
     responses(
         (status = 200, description = "The provider as it is now", body = IdentityProviderBody),
         (status = 409, description = "`upgrade_pending`"),
@@ -106,11 +93,11 @@ pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(id): PathText,
-    headers: HeaderMap,
+    if_match: IfMatch,
     request: Json<IdentityProviderChange>,
 ) -> Result<JsonResponse<IdentityProviderBody>, Problem> {
     let id = id_in_path(&id, WHAT)?;
-    let (wanted, version) = (request.value.parse()?, if_match(&headers)?);
+    let (wanted, version) = (request.value.parse()?, if_match.version()?);
     let saved = app
         .service
         .save_provider(&admin, &request.write, Some(id), &wanted, version);

@@ -13,7 +13,7 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        Administrator, Json, LargeJson, PageOf, Parameters, Query, RawQuery, StaffMember,
+        Administrator, Json, LargeJson, PageOf, Paging, Parameters, Query, RawQuery, StaffMember,
         address_in_query, bad_query, time_in_query,
     },
     problem::Problem,
@@ -36,8 +36,7 @@ use crate::{
         ("from" = Option<String>, Query, description = "Only those that end after this moment, RFC 3339 with an offset", format = DateTime),
         ("to" = Option<String>, Query, description = "Only those that start before this moment, RFC 3339 with an offset", format = DateTime),
         ("order" = Option<String>, Query, description = "`newest`, also if left out, or `start`, which begins now unless `from` is given", pattern = "^(newest|start)$"),
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+        Paging,
     ),
     responses((status = 200, description = "A page of bookings", body = ListBody<ListedBookingBody>)))]
 pub(crate) async fn list(

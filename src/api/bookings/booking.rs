@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use axum::{extract::State, http::HeaderMap};
+use axum::extract::State;
 use mesto_booking::{bookings::booking::BookingStatus, ids::BookingId};
 use mesto_service::{
     Indexed,
@@ -17,8 +17,8 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        Json, JsonRead, NoBody, NoParameters, OptionalBody, PageOf, Parameters, PathText, Query,
-        RawQuery, SignedIn, bad_query, id_in_path, if_match,
+        IfMatch, Json, JsonRead, NoBody, NoParameters, OptionalBody, PageOf, Paging, Parameters,
+        PathText, Query, RawQuery, SignedIn, bad_query, id_in_path,
     },
     problem::Problem,
     response::JsonResponse,
@@ -99,8 +99,7 @@ pub(crate) async fn check(
 #[utoipa::path(get, path = "/api/v1/bookings", tag = "bookings", operation_id = "list_bookings",
     params(
         ("status" = Option<String>, Query, description = "`active`, `past` or `cancelled`; all if left out", pattern = "^(active|past|cancelled)$"),
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+        Paging,
     ),
     responses((status = 200, description = "A page of bookings", body = ListBody<BookingBody>)))]
 pub(crate) async fn list(
@@ -112,9 +111,8 @@ pub(crate) async fn list(
         .service
         .bookings(&caller, query.consistency, query.value)
         .await?;
-    Ok(JsonResponse::ok(result, |(items, next)| ListBody {
-        items: items.iter().map(BookingBody::show).collect(),
-        next_cursor: next.map(|next| next.to_string()),
+    Ok(JsonResponse::ok(result, |(items, next)| {
+        ListBody::new(&items, next, BookingBody::show)
     }))
 }
 
@@ -162,10 +160,7 @@ pub(crate) async fn show(
 /// A running booking can get another `ends_at`, another `desk` of its space, or both. At another desk it starts with the running
 /// slot, and the slots before that become a past booking of the old desk.
 #[utoipa::path(patch, path = "/api/v1/bookings/{id}", tag = "bookings", operation_id = "move_booking", request_body = BookingChange,
-    params(
-        ("id" = String, Path, description = "Its id"),
-        ("If-Match" = Option<String>, Header, description = "Only if the booking still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
-    ),
+    params(("id" = String, Path, description = "Its id"), IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 409, description = "As for a new booking; `already_started`, `booking_cancelled`, `too_late_to_cancel`"),
@@ -175,11 +170,11 @@ pub(crate) async fn change(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
-    headers: HeaderMap,
+    if_match: IfMatch,
     request: Json<BookingChange>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
-    let wanted = request.value.parse(id, if_match(&headers)?)?;
+    let wanted = request.value.parse(id, if_match.version()?)?;
     let title = request.value.title.as_ref();
     let title = title
         .map(|title| parse_title(title.as_deref()))
@@ -195,10 +190,7 @@ pub(crate) async fn change(
 ///
 /// Possible until its first slot starts, and for members as long as the space's `cancel_notice_minutes` are left. Cancelling a cancelled booking changes nothing.
 #[utoipa::path(post, path = "/api/v1/bookings/{id}/cancel", tag = "bookings", operation_id = "cancel_booking", request_body = Option<CancelRequest>,
-    params(
-        ("id" = String, Path, description = "Its id"),
-        ("If-Match" = Option<String>, Header, description = "Only if the booking still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
-    ),
+    params(("id" = String, Path, description = "Its id"), IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 409, description = "`already_started`, `too_late_to_cancel`"),
@@ -208,7 +200,7 @@ pub(crate) async fn cancel(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
-    headers: HeaderMap,
+    if_match: IfMatch,
     OptionalBody(request): OptionalBody<CancelRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
@@ -218,7 +210,7 @@ pub(crate) async fn cancel(
             &caller,
             &request.write,
             id,
-            if_match(&headers)?,
+            if_match.version()?,
             request.value.parse()?,
         )
         .await?;
@@ -230,10 +222,7 @@ pub(crate) async fn cancel(
 /// A running booking ends with the running slot. Its later slots are free at once, and go to the waitlist in the same step. In its
 /// last slot nothing changes.
 #[utoipa::path(post, path = "/api/v1/bookings/{id}/end", tag = "bookings", operation_id = "end_booking",
-    params(
-        ("id" = String, Path, description = "Its id"),
-        ("If-Match" = Option<String>, Header, description = "Only if the booking still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
-    ),
+    params(("id" = String, Path, description = "Its id"), IfMatch),
     responses(
         (status = 200, description = "The booking as it is now", body = BookingBody),
         (status = 409, description = "`not_running`, `booking_cancelled`, `upgrade_pending`"),
@@ -243,13 +232,13 @@ pub(crate) async fn end(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     PathText(id): PathText,
-    headers: HeaderMap,
+    if_match: IfMatch,
     request: NoBody,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
     let result = app
         .service
-        .end_booking(&caller, &request.write, id, if_match(&headers)?)
+        .end_booking(&caller, &request.write, id, if_match.version()?)
         .await?;
     Ok(shown(result))
 }

@@ -15,7 +15,7 @@ use mesto_booking::branding::BrandingChange;
 use self::wire::{BrandingBody, BrandingDocument, ImageFile, ImageVersion, image_response};
 use crate::{
     App,
-    extract::{Administrator, ImageUpload, LargeJson, NoBody, NoParameters, Query, if_match},
+    extract::{Administrator, IfMatch, ImageUpload, LargeJson, NoBody, NoParameters, Query},
     problem::Problem,
     response::{JsonResponse, NoContent},
 };
@@ -37,7 +37,7 @@ pub(crate) async fn show(
 ///
 /// The name, accent colour and logo that pages and emails show.
 #[utoipa::path(put, path = "/api/v1/admin/branding", tag = "admin", operation_id = "put_branding", request_body = BrandingDocument,
-    params(("If-Match" = Option<String>, Header, description = "Only if the branding still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#)),
+    params(IfMatch),
     responses(
         (status = 200, description = "The branding as it is now", body = BrandingBody),
         (status = 412, description = "`version_mismatch`"),
@@ -45,10 +45,10 @@ pub(crate) async fn show(
 pub(crate) async fn put(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
-    headers: HeaderMap,
+    if_match: IfMatch,
     LargeJson(request): LargeJson<BrandingDocument>,
 ) -> Result<JsonResponse<BrandingBody>, Problem> {
-    let change = request.value.parse(if_match(&headers)?)?;
+    let change = request.value.parse(if_match.version()?)?;
     let result = app.service.change_branding(&admin, &request.write, change);
     Ok(JsonResponse::ok(result.await?, BrandingBody::show).version(|body| body.version))
 }

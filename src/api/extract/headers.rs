@@ -1,7 +1,13 @@
 //! Parsing of request headers: the idempotency key, `If-Match` and log indexes.
 
-use axum::http::{HeaderMap, HeaderName, header};
+use std::convert::Infallible;
+
+use axum::{
+    extract::FromRequestParts,
+    http::{HeaderMap, HeaderName, HeaderValue, header, request::Parts},
+};
 use mesto_service::IdempotencyKey;
+use utoipa::IntoParams;
 
 use crate::{
     middleware::etag::without_coding,
@@ -50,37 +56,58 @@ pub fn log_index(headers: &HeaderMap, name: &str) -> Result<Option<u64>, Problem
     }
 }
 
-/// The version that `If-Match` asks for. `*` asks for none; a tag that is not one of ours matches nothing.
-pub fn if_match(headers: &HeaderMap) -> Result<Option<u32>, Problem> {
-    let mut values = headers.get_all(header::IF_MATCH).iter();
-    let Some(value) = values.next() else {
-        return Ok(None);
-    };
-    let bad = || {
-        Problem::new(
-            Code::InvalidHeader,
-            "If-Match must be one entity tag, as the ETag header gave it",
-        )
-    };
-    if values.next().is_some() {
-        return Err(bad());
+/// The `If-Match` header. A handler takes it as an argument, and names it in the `params` of its documentation.
+#[derive(Debug, IntoParams)]
+#[into_params(names("If-Match"), parameter_in = Header)]
+pub struct IfMatch(
+    /// Only if the record still has this `ETag`
+    #[param(value_type = Option<String>, min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#)]
+    Vec<HeaderValue>,
+);
+
+impl<S: Sync> FromRequestParts<S> for IfMatch {
+    type Rejection = Infallible;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
+        Ok(Self::of(&parts.headers))
     }
-    let text = value.to_str().map_err(|_| bad())?.trim();
-    if text == "*" {
-        return Ok(None);
+}
+
+impl IfMatch {
+    #[must_use]
+    pub fn of(headers: &HeaderMap) -> Self {
+        Self(headers.get_all(header::IF_MATCH).iter().cloned().collect())
     }
-    // Ours are strong. A proxy that compresses responses makes them weak or adds a suffix, with the same version.
-    let tag = text.strip_prefix("W/").unwrap_or(text);
-    let inner = tag
-        .strip_prefix('"')
-        .and_then(|tag| tag.strip_suffix('"'))
-        .filter(|tag| !tag.contains('"'));
-    let inner = inner.ok_or_else(bad)?;
-    // A tag in another format matches nothing, because no version gets that high.
-    let version = without_coding(inner.as_bytes())
-        .strip_prefix(b"v")
-        .and_then(|digits| str::from_utf8(digits).ok()?.parse().ok());
-    Ok(Some(version.unwrap_or(u32::MAX)))
+
+    /// The version that the header asks for. `*` asks for none; a tag that is not one of ours matches nothing.
+    pub fn version(&self) -> Result<Option<u32>, Problem> {
+        let bad = || {
+            Problem::new(
+                Code::InvalidHeader,
+                "If-Match must be one entity tag, as the ETag header gave it",
+            )
+        };
+        let text = match &self.0[..] {
+            [] => return Ok(None),
+            [value] => value.to_str().map_err(|_| bad())?.trim(),
+            _ => return Err(bad()),
+        };
+        if text == "*" {
+            return Ok(None);
+        }
+        // Ours are strong. A proxy that compresses responses makes them weak or adds a suffix, with the same version.
+        let tag = text.strip_prefix("W/").unwrap_or(text);
+        let inner = tag
+            .strip_prefix('"')
+            .and_then(|tag| tag.strip_suffix('"'))
+            .filter(|tag| !tag.contains('"'));
+        let inner = inner.ok_or_else(bad)?;
+        // A tag in another format matches nothing, because no version gets that high.
+        let version = without_coding(inner.as_bytes())
+            .strip_prefix(b"v")
+            .and_then(|digits| str::from_utf8(digits).ok()?.parse().ok());
+        Ok(Some(version.unwrap_or(u32::MAX)))
+    }
 }
 
 #[cfg(test)]
@@ -98,7 +125,9 @@ mod tests {
     #[test]
     fn an_entity_tag_is_a_version_in_quotes() {
         let version = |text: &str| {
-            if_match(&headers(&header::IF_MATCH, &[text])).map_err(|problem| problem.code())
+            IfMatch::of(&headers(&header::IF_MATCH, &[text]))
+                .version()
+                .map_err(|problem| problem.code())
         };
         assert_eq!(version("\"v3\""), Ok(Some(3)));
         assert_eq!(version("W/\"v3\""), Ok(Some(3)));
@@ -109,6 +138,6 @@ mod tests {
         for bad in ["v3", "\"v3", "\"v1\", \"v2\"", ""] {
             assert_eq!(version(bad), Err(Code::InvalidHeader), "{bad}");
         }
-        assert_eq!(if_match(&HeaderMap::new()).ok(), Some(None));
+        assert_eq!(IfMatch::of(&HeaderMap::new()).version().ok(), Some(None));
     }
 }

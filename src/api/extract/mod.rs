@@ -21,9 +21,9 @@ use serde_json::Value;
 pub use self::json::{has_media_type, read, read_upload};
 pub use self::{
     client::{ClientAddress, ClientName, host_of, is_forwarded_https},
-    headers::{IDEMPOTENCY_KEY, if_match, log_index},
+    headers::{IDEMPOTENCY_KEY, IfMatch, log_index},
     query::{
-        LOG_INDEXES, NoParameters, PageOf, Parameters, Query, RawQuery, address_in_query,
+        LOG_INDEXES, NoParameters, PageOf, Paging, Parameters, Query, RawQuery, address_in_query,
         bad_query, time_in_query,
     },
 };

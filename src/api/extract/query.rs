@@ -1,17 +1,19 @@
 //! Parsing of query strings: the consistency parameters, pagination and each call's own parameters.
 
-use std::{collections::BTreeMap, ops::RangeInclusive, sync::Arc};
+use std::{collections::BTreeMap, fmt::Display, ops::RangeInclusive, sync::Arc};
 
 use axum::{extract::FromRequestParts, http::request::Parts};
 use mesto_service::{
     Consistency,
     limits::{PAGE_ITEMS_DEFAULT, PAGE_ITEMS_MAX},
 };
+use utoipa::IntoParams;
 
 use super::json::bounded;
 use crate::{
     App,
     problem::{Code, Problem},
+    wire::ListBody,
 };
 
 /// The query of a read.
@@ -39,6 +41,32 @@ pub struct NoParameters;
 pub struct PageOf<C> {
     pub cursor: Option<C>,
     pub limit: usize,
+}
+
+impl<C: Ord + Display> PageOf<C> {
+    /// Cuts this page out of a short list that was read whole and is ordered by `key`.
+    pub fn cut<T, B>(
+        self,
+        all: &[T],
+        key: impl Fn(&T) -> C,
+        show: impl Fn(&T) -> B,
+    ) -> ListBody<B> {
+        let rest = &all[all.partition_point(|it| Some(key(it)) <= self.cursor)..];
+        let (page, more) = rest.split_at(self.limit.min(rest.len()));
+        let next = page.last().filter(|_| !more.is_empty()).map(key);
+        ListBody::new(page, next, show)
+    }
+}
+
+/// The documentation of [`PageOf`], for the `params` of a route.
+#[derive(Debug, IntoParams)]
+#[into_params(parameter_in = Query)]
+pub struct Paging {
+    /// `next_cursor` of the page before
+    pub cursor: Option<String>,
+    /// 1 to 100, 50 if left out
+    #[param(minimum = 1, maximum = 100)]
+    pub limit: Option<u32>,
 }
 
 /// The log indexes that may be asked about: those that the document's `int64` can name.

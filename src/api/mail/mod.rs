@@ -13,7 +13,8 @@ use self::wire::{NotificationsBody, OutboxBody};
 use crate::{
     App,
     extract::{
-        Administrator, Json, NoBody, NoParameters, PageOf, PathText, Query, SignedIn, id_in_path,
+        Administrator, Json, NoBody, NoParameters, PageOf, Paging, PathText, Query, SignedIn,
+        id_in_path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -62,10 +63,7 @@ pub(super) async fn set_preferences(
 /// How far the mailer has processed the ledger, and a page of the emails that could not be sent, oldest first: those that will be
 /// retried, and those that were given up. Also shows a mail outage, and lists the failing webhooks.
 #[utoipa::path(get, path = "/api/v1/admin/outbox", tag = "admin", operation_id = "show_outbox",
-    params(
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
-    ),
+    params(Paging),
     responses((status = 200, description = "The outbox", body = OutboxBody)))]
 pub(super) async fn show(
     State(app): State<Arc<App>>,

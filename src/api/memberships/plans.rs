@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use axum::{extract::State, http::HeaderMap};
+use axum::extract::State;
 use mesto_booking::{ids::MembershipPlanId, statistics::Month};
 
 use super::wire::plan::{
@@ -11,8 +11,8 @@ use super::wire::plan::{
 use crate::{
     App,
     extract::{
-        Administrator, Json, NoBody, NoParameters, PageOf, Parameters, PathText, Query, RawQuery,
-        SignedIn, if_match,
+        Administrator, IfMatch, Json, NoBody, NoParameters, PageOf, Paging, Parameters, PathText,
+        Query, RawQuery, SignedIn,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -45,26 +45,16 @@ pub(crate) async fn create(
 ///
 /// Oldest first.
 #[utoipa::path(get, path = "/api/v1/admin/plans", tag = "admin", operation_id = "list_plans",
-    params(
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
-    ),
+    params(Paging),
     responses((status = 200, description = "A page of plans", body = ListBody<MembershipPlanBody>)))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     query: Query<PageOf<MembershipPlanId>>,
 ) -> Result<JsonResponse<ListBody<MembershipPlanBody>>, Problem> {
-    let PageOf { cursor, limit } = query.value;
     let result = app.service.plans(&admin, query.consistency).await?;
-    Ok(JsonResponse::ok(result, |mut plans| {
-        plans.retain(|plan| Some(plan.id) > cursor);
-        let last = (plans.len() > limit).then(|| &plans[limit - 1]);
-        let page = plans.iter().take(limit);
-        ListBody {
-            items: page.map(MembershipPlanBody::show).collect(),
-            next_cursor: last.map(|plan| plan.id.to_string()),
-        }
+    Ok(JsonResponse::ok(result, |all| {
+        query.value.cut(&all, |it| it.id, MembershipPlanBody::show)
     }))
 }
 
@@ -87,10 +77,7 @@ pub(crate) async fn show(
 ///
 /// A field that is left out stays as it is. Existing bookings stay.
 #[utoipa::path(patch, path = "/api/v1/admin/plans/{plan}", tag = "admin", operation_id = "change_plan", request_body = MembershipPlanChange,
-    params(
-        ("plan" = String, Path, description = "The plan's id or name"),
-        ("If-Match" = Option<String>, Header, description = "Only if the plan still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
-    ),
+    params(("plan" = String, Path, description = "The plan's id or name"), IfMatch),
     responses(
         (status = 200, description = "The plan as it is now", body = MembershipPlanBody),
         (status = 409, description = "`plan_name_taken`"),
@@ -100,10 +87,10 @@ pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(plan): PathText,
-    headers: HeaderMap,
+    if_match: IfMatch,
     request: Json<MembershipPlanChange>,
 ) -> Result<JsonResponse<MembershipPlanBody>, Problem> {
-    let (wanted, version) = (request.value.parse()?, if_match(&headers)?);
+    let (wanted, version) = (request.value.parse()?, if_match.version()?);
     let saved = app
         .service
         .save_plan(&admin, &request.write, Some(&plan), &wanted, version);

@@ -13,7 +13,7 @@ use super::wire::audit::{AuditRecordBody, ProofBody};
 use crate::{
     App,
     extract::{
-        Administrator, LOG_INDEXES, PageOf, Parameters, Query, RawQuery, address_in_query,
+        Administrator, LOG_INDEXES, PageOf, Paging, Parameters, Query, RawQuery, address_in_query,
         bad_query,
     },
     problem::Problem,
@@ -34,8 +34,7 @@ use crate::{
         ("kind" = Option<String>, Query, description = "Of this kind"),
         ("from" = Option<u64>, Query, description = "From this log index on", minimum = 0),
         ("to" = Option<u64>, Query, description = "Up to this log index", minimum = 0),
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
+        Paging,
     ),
     responses((status = 200, description = "A page of records", body = ListBody<AuditRecordBody>)))]
 pub(crate) async fn list(
@@ -47,9 +46,8 @@ pub(crate) async fn list(
         .service
         .audit(&admin, query.consistency, &query.value)
         .await?;
-    Ok(JsonResponse::ok(result, |page| ListBody {
-        items: page.items.iter().map(AuditRecordBody::show).collect(),
-        next_cursor: page.next.map(|next| Cursor(next).to_string()),
+    Ok(JsonResponse::ok(result, |page| {
+        ListBody::new(&page.items, page.next.map(Cursor), AuditRecordBody::show)
     }))
 }
 

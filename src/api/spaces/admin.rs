@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use axum::{extract::State, http::HeaderMap};
+use axum::extract::State;
 use mesto_booking::ids::SpaceId;
 
 use super::wire::{
@@ -12,8 +12,8 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        Administrator, Document, Json, LargeJson, NoParameters, PageOf, Parameters, PathText,
-        PathTexts, Query, RawQuery, bad_query, id_in_path, if_match,
+        Administrator, Document, IfMatch, Json, LargeJson, NoParameters, PageOf, Paging,
+        Parameters, PathText, PathTexts, Query, RawQuery, bad_query, id_in_path,
     },
     problem::Problem,
     response::{Download, JsonResponse},
@@ -24,10 +24,7 @@ use crate::{
 ///
 /// Oldest first, with how much is in each.
 #[utoipa::path(get, path = "/api/v1/admin/spaces", tag = "admin", operation_id = "list_all_spaces",
-    params(
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
-    ),
+    params(Paging),
     responses((status = 200, description = "A page of spaces", body = ListBody<AdminSpaceBody>)))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
@@ -39,20 +36,17 @@ pub(crate) async fn list(
         .service
         .counted_spaces(&admin, query.consistency, cursor, limit)
         .await?;
-    Ok(JsonResponse::ok(result, |page| ListBody {
-        items: page.items.iter().map(AdminSpaceBody::show).collect(),
-        next_cursor: page.next.map(|next| next.to_string()),
+    Ok(JsonResponse::ok(result, |page| {
+        ListBody::new(&page.items, page.next, AdminSpaceBody::show)
     }))
 }
 
 /// Change a space
 ///
-/// Omitted fields keep their values. `opening_hours`, `closures` and `rules` are each replaced as a whole.
+/// Omitted fields keep their values. `opening_hours`, `closures` and `rules` are each replaced as a whole. `If-Match` takes
+/// the space's `schedule_revision`, as `"v<revision>"`.
 #[utoipa::path(patch, path = "/api/v1/admin/spaces/{slug}", tag = "admin", operation_id = "change_space", request_body = SpaceChange,
-    params(
-        ("slug" = String, Path, description = "The space's slug or id"),
-        ("If-Match" = Option<String>, Header, description = "Only if the space still has this `schedule_revision`: `\"v<revision>\"`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
-    ),
+    params(("slug" = String, Path, description = "The space's slug or id"), IfMatch),
     responses(
         (status = 200, description = "The space as it is now", body = SpaceBody),
         (status = 409, description = "`slug_taken`"),
@@ -62,11 +56,11 @@ pub(crate) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(space): PathText,
-    headers: HeaderMap,
+    if_match: IfMatch,
     request: Json<SpaceChange>,
 ) -> Result<JsonResponse<SpaceBody>, Problem> {
     let change = request.value.parse()?;
-    let expected = if_match(&headers)?;
+    let expected = if_match.version()?;
     let result = app
         .service
         .change_space(&admin, &request.write, &space, expected, |details| {
@@ -194,11 +188,12 @@ pub(crate) async fn show_hall(
 /// With its plan, zones and desks: all of it or nothing. Zones and desks are recognised by their ids, and can be renamed; those
 /// without an id are new. A zone that is left out is removed, which only one without desks can be; a desk that is left out stays
 /// as it is: remove it with `DELETE /admin/desks/{id}`.
+/// The hall's `ETag` also changes with each of its desks.
 #[utoipa::path(put, path = "/api/v1/admin/spaces/{slug}/halls/{hall}", tag = "admin", request_body = FloorDocument,
     params(
         ("slug" = String, Path, description = "The space's slug or id"),
         ("hall" = String, Path, description = "The hall's id or name"),
-        ("If-Match" = Option<String>, Header, description = "Only if neither the hall nor one of its desks has changed since it had this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
+        IfMatch,
     ),
     responses(
         (status = 200, description = "The hall as it is now", body = HallBody),
@@ -209,14 +204,14 @@ pub(crate) async fn put_hall(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathTexts(space, hall): PathTexts,
-    headers: HeaderMap,
+    if_match: IfMatch,
     LargeJson(request): LargeJson<FloorDocument>,
 ) -> Result<JsonResponse<HallBody>, Problem> {
     let floor = request.value.parse()?;
     let place = (space.as_str(), Some(hall.as_str()));
     let result = app
         .service
-        .put_floor(&admin, &request.write, place, floor, if_match(&headers)?)
+        .put_floor(&admin, &request.write, place, floor, if_match.version()?)
         .await?;
     let response = JsonResponse::ok(result, |floor| {
         HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)

@@ -8,7 +8,7 @@ use mesto_booking::ids::BlockId;
 use super::wire::block::{BlockBody, BlockMadeBody, BlockRequest};
 use crate::{
     App,
-    extract::{Json, NoBody, PageOf, PathText, PathTexts, Query, StaffMember, id_in_path},
+    extract::{Json, NoBody, PageOf, Paging, PathText, PathTexts, Query, StaffMember, id_in_path},
     problem::Problem,
     response::{JsonResponse, NoContent},
     wire::ListBody,
@@ -49,11 +49,7 @@ pub(crate) async fn create(
 ///
 /// Oldest first; including those that ended recently.
 #[utoipa::path(get, path = "/api/v1/admin/spaces/{slug}/blocks", tag = "admin", operation_id = "list_blocks",
-    params(
-        ("slug" = String, Path, description = "The space's slug or id"),
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
-    ),
+    params(("slug" = String, Path, description = "The space's slug or id"), Paging),
     responses((status = 200, description = "A page of blocks", body = ListBody<BlockBody>)))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
@@ -66,9 +62,8 @@ pub(crate) async fn list(
         .service
         .blocks(&staff, query.consistency, &space, cursor, limit)
         .await?;
-    Ok(JsonResponse::ok(result, |(items, next)| ListBody {
-        items: items.iter().map(BlockBody::show).collect(),
-        next_cursor: next.map(|next| next.to_string()),
+    Ok(JsonResponse::ok(result, |(items, next)| {
+        ListBody::new(&items, next, BlockBody::show)
     }))
 }
 

@@ -8,7 +8,7 @@ use mesto_booking::ids::SpaceId;
 use super::wire::{SpaceBody, SpaceSummary};
 use crate::{
     App,
-    extract::{Anyone, NoParameters, PageOf, PathText, Query},
+    extract::{Anyone, NoParameters, PageOf, Paging, PathText, Query},
     problem::Problem,
     response::JsonResponse,
     wire::ListBody,
@@ -18,10 +18,7 @@ use crate::{
 ///
 /// Oldest first. Without a token, private spaces are left out.
 #[utoipa::path(get, path = "/api/v1/spaces", tag = "spaces", operation_id = "list_spaces", security((), ("bearer" = [])),
-    params(
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
-    ),
+    params(Paging),
     responses((status = 200, description = "A page of spaces", body = ListBody<SpaceSummary>)))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
@@ -37,9 +34,8 @@ pub(crate) async fn list(
             query.value.limit,
         )
         .await?;
-    Ok(JsonResponse::ok(result, |page| ListBody {
-        items: page.items.iter().map(SpaceSummary::show).collect(),
-        next_cursor: page.next.map(|next| next.to_string()),
+    Ok(JsonResponse::ok(result, |page| {
+        ListBody::new(&page.items, page.next, SpaceSummary::show)
     }))
 }
 

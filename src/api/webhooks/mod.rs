@@ -4,7 +4,7 @@ pub mod wire;
 
 use std::sync::Arc;
 
-use axum::{extract::State, http::HeaderMap};
+use axum::extract::State;
 use mesto_booking::ids::WebhookId;
 
 use self::wire::{
@@ -13,8 +13,8 @@ use self::wire::{
 use crate::{
     App,
     extract::{
-        Administrator, Json, JsonOrNothing, NoBody, NoParameters, PageOf, PathText, PathTexts,
-        Query, id_in_path, if_match,
+        Administrator, IfMatch, Json, JsonOrNothing, NoBody, NoParameters, PageOf, Paging,
+        PathText, PathTexts, Query, id_in_path,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -51,10 +51,7 @@ pub(super) async fn create(
 ///
 /// Oldest first, each with its progress and its last error.
 #[utoipa::path(get, path = "/api/v1/admin/webhooks", tag = "admin", operation_id = "list_webhooks",
-    params(
-        ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
-        ("limit" = Option<u32>, Query, description = "1 to 100, 50 if left out", minimum = 1, maximum = 100),
-    ),
+    params(Paging),
     responses((status = 200, description = "A page of webhooks", body = ListBody<WebhookBody>)))]
 pub(super) async fn list(
     State(app): State<Arc<App>>,
@@ -66,9 +63,8 @@ pub(super) async fn list(
         .service
         .webhooks(&admin, query.consistency, cursor, limit)
         .await?;
-    Ok(JsonResponse::ok(result, |page| ListBody {
-        items: page.items.iter().map(WebhookBody::show).collect(),
-        next_cursor: page.next.map(|next| next.to_string()),
+    Ok(JsonResponse::ok(result, |page| {
+        ListBody::new(&page.items, page.next, WebhookBody::show)
     }))
 }
 
@@ -96,7 +92,7 @@ pub(super) async fn show(
 #[utoipa::path(patch, path = "/api/v1/admin/webhooks/{id}", tag = "admin", operation_id = "change_webhook", request_body = WebhookPatch,
     params(
         ("id" = String, Path, description = "The webhook's id", pattern = "^whk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
-        ("If-Match" = Option<String>, Header, description = "Only if the webhook still has this `ETag`", min_length = 1, pattern = r#"^(\*|(W/)?"[^"]*")$"#),
+        IfMatch,
     ),
     responses(
         (status = 200, description = "The webhook as it is now", body = WebhookBody),
@@ -106,11 +102,11 @@ pub(super) async fn change(
     State(app): State<Arc<App>>,
     Administrator(admin): Administrator,
     PathText(id): PathText,
-    headers: HeaderMap,
+    if_match: IfMatch,
     request: Json<WebhookPatch>,
 ) -> Result<JsonResponse<WebhookBody>, Problem> {
     let webhook = id_in_path(&id, "webhook")?;
-    let change = request.value.parse(if_match(&headers)?)?;
+    let change = request.value.parse(if_match.version()?)?;
     let result = app
         .service
         .change_webhook(&admin, &request.write, webhook, change)

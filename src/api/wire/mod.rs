@@ -167,6 +167,16 @@ pub struct ListBody<T> {
     pub next_cursor: Option<String>,
 }
 
+impl<T> ListBody<T> {
+    /// A page with each item as `show` presents it, and the cursor of the next page.
+    pub fn new<S>(items: &[S], next: Option<impl ToString>, show: impl Fn(&S) -> T) -> Self {
+        Self {
+            items: items.iter().map(show).collect(),
+            next_cursor: next.map(|next| next.to_string()),
+        }
+    }
+}
+
 /// An error (RFC 9457 problem details). Some codes add members of their own.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ProblemBody {

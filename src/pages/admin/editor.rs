@@ -18,7 +18,7 @@ use axum::{
 };
 use maud::{Markup, html};
 use mesto_api::{
-    extract::{LargeJson, if_match},
+    extract::{IfMatch, LargeJson},
     problem::Problem,
     spaces::wire::{FloorDocument, HallBody},
 };
@@ -215,7 +215,7 @@ async fn put(
     let ctx = &admin_ctx.ctx;
     let saved = async {
         check_script_request(ctx, headers)?;
-        let expected = if_match(headers)?;
+        let expected = IfMatch::of(headers).version()?;
         let draft = request.value.parse()?;
         let service = ctx.service();
         let put = service.put_floor(&admin_ctx.admin, &request.write, place, draft, expected);
