@@ -12,21 +12,15 @@
 
 #![expect(clippy::print_stdout, reason = "a report is what this is for")]
 
-#[expect(dead_code, reason = "shared with the tests, which need more of it")]
-#[path = "../tests/it/cluster/api.rs"]
-mod api;
 #[path = "support/etcd.rs"]
 mod etcd;
-#[expect(dead_code, reason = "shared with the tests, which need more of it")]
-#[path = "../tests/it/cluster/processes.rs"]
-mod processes;
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
-use api::{Cell, Person};
-use processes::Cluster;
+use mesto_testing::api::{Cell, Person};
+use mesto_testing::processes::Cluster;
 
 /// How many clients book at once; each begins at another node, and stays with a node until that fails it.
 const CLIENTS: usize = 3;

@@ -9,22 +9,15 @@
 
 #![expect(clippy::print_stdout, reason = "a report is what this is for")]
 
-#[expect(dead_code, reason = "shared with the tests, which need more of it")]
-#[path = "../tests/it/cluster/api.rs"]
-mod api;
-#[expect(dead_code, reason = "shared with the tests, which need more of it")]
-#[path = "../tests/it/cluster/processes.rs"]
-mod processes;
-
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use api::{Cell, Person};
 use futures_util::StreamExt as _;
 use futures_util::stream::FuturesUnordered;
-use processes::Cluster;
+use mesto_testing::api::{Cell, Person};
+use mesto_testing::processes::Cluster;
 use serde_json::Value;
 use tokio::time::MissedTickBehavior;
 

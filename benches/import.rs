@@ -9,13 +9,6 @@
 
 #![expect(clippy::print_stdout, reason = "a report is what this is for")]
 
-#[expect(dead_code, reason = "shared with the tests, which need more of it")]
-#[path = "../tests/it/cluster/api.rs"]
-mod api;
-#[expect(dead_code, reason = "shared with the tests, which need more of it")]
-#[path = "../tests/it/cluster/processes.rs"]
-mod processes;
-
 use std::fs;
 use std::io::{Cursor, Write as _};
 use std::time::{Duration, Instant};
@@ -26,8 +19,8 @@ use mesto_service::imports::file::{MAX_FILE_BYTES, MAX_ROWS};
 use reqwest::Method;
 use serde_json::Value;
 
-use api::{Cell, Person};
-use processes::{Cluster, OPERATOR};
+use mesto_testing::api::{Cell, Person};
+use mesto_testing::processes::{Cluster, OPERATOR};
 
 const DESKS: usize = 400;
 /// The time between two of the other bookings.

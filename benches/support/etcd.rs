@@ -5,10 +5,9 @@ use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
+use mesto_testing::processes::{Cluster, free_ports};
 use serde_json::{Value, json};
 use tempfile::TempDir;
-
-use crate::processes::free_ports;
 
 const MEMBERS: usize = 3;
 /// etcd holds a write that it has forwarded to a dead leader for seven seconds. Clients give up far sooner, so that the figure is the
@@ -131,7 +130,7 @@ pub(crate) async fn kill_leaders(events: usize) -> Vec<Duration> {
         let clients = (0..MEMBERS).map(|member| etcd.write_until(member, &stop));
         let kill = async {
             tokio::time::sleep(Duration::from_millis(700)).await;
-            crate::processes::Cluster::kill_pid(pid);
+            Cluster::kill_pid(pid);
             tokio::time::sleep(Duration::from_millis(200)).await;
             stop.store(true, Ordering::SeqCst);
         };

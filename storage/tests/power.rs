@@ -23,9 +23,6 @@
 
 #![cfg(target_os = "linux")]
 
-#[path = "../../tests/harness/rng.rs"]
-mod rng;
-
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::Read;
@@ -42,9 +39,8 @@ use mesto_storage::{
     Applied, DataDir, DataDirOptions, Digest, Log, LogOptions, Order, Record, State, StateOptions,
     StorageError,
 };
+use mesto_testing::rng::Rng;
 use parking_lot::Mutex;
-
-use crate::rng::Rng;
 
 const BLOCK_BYTES: usize = 4096;
 /// The size of the log's segments: a life fills several.

@@ -24,11 +24,7 @@
 )]
 
 mod api;
-#[path = "../checker/mod.rs"]
-mod checker;
 mod faults;
-#[path = "../harness/mod.rs"]
-mod harness;
 mod judge;
 mod load;
 mod nodes;
@@ -38,19 +34,16 @@ mod probe;
 mod proxy;
 mod recorder;
 mod report;
-#[path = "../harness/rng.rs"]
-mod rng;
 mod run;
 mod stalls;
 mod stats;
-mod svg;
-mod timeline;
 mod tools;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{Parser, ValueEnum as _};
+use mesto_testing::{checker, harness, rng};
 
 use faults::Fault;
 use harness::Harness;

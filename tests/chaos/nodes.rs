@@ -10,6 +10,7 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail};
+use mesto_testing::processes::{chosen_binary, free_port};
 use serde_json::Value;
 
 use crate::proxy::Net;
@@ -117,7 +118,7 @@ impl Cluster {
 
     /// Gives node `id` its ports and writes the configuration that names it.
     pub(crate) fn prepare(&mut self, id: u64) -> anyhow::Result<()> {
-        let (http, peer, proxy) = (free_port()?, free_port()?, free_port()?);
+        let (http, peer, proxy) = (free_port(), free_port(), free_port());
         let node = Node {
             http,
             peer,
@@ -263,7 +264,7 @@ impl Cluster {
     }
 
     fn command(&self, words: &[&str]) -> Command {
-        let mut command = Command::new(binary());
+        let mut command = Command::new(chosen_binary());
         command
             .args(words)
             .stdin(Stdio::null())
@@ -593,11 +594,6 @@ impl Drop for Cluster {
     }
 }
 
-/// The binary under test: the one that was built with this harness, unless the environment names another.
-fn binary() -> PathBuf {
-    std::env::var_os("MESTO_BIN").map_or_else(|| env!("CARGO_BIN_EXE_mesto").into(), PathBuf::from)
-}
-
 /// A signal to a process that this harness started.
 fn signal(pid: u32, name: &str) -> anyhow::Result<()> {
     let status = Command::new("kill")
@@ -617,21 +613,4 @@ fn is_traced(pid: u32) -> bool {
             .lines()
             .any(|line| line.starts_with("TracerPid:") && !line.ends_with("\t0"))
     })
-}
-
-/// A port that nobody uses just now, below those that the system gives to outgoing connections: one of these could be
-/// taken by a client between this look and the node's start.
-fn free_port() -> anyhow::Result<u16> {
-    use std::sync::atomic::{AtomicU32, Ordering};
-    static NEXT: AtomicU32 = AtomicU32::new(0);
-    const FIRST: u32 = 20_000;
-    const COUNT: u32 = 12_000;
-    for _ in 0..COUNT {
-        let number = std::process::id().wrapping_mul(37) + NEXT.fetch_add(1, Ordering::Relaxed);
-        let port = u16::try_from(FIRST + number % COUNT)?;
-        if std::net::TcpListener::bind(("127.0.0.1", port)).is_ok() {
-            return Ok(port);
-        }
-    }
-    bail!("there is no free port")
 }

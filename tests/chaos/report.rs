@@ -1,4 +1,4 @@
-//! The report of a run, as Markdown and as an HTML page with the timeline.
+//! The report of a run, as Markdown.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -9,8 +9,6 @@ use crate::judge::Judgement;
 use crate::recorder::Sample;
 use crate::stalls::Stall;
 use crate::stats::{self, Availability, Percentiles};
-use crate::svg;
-use crate::timeline::Leadership;
 
 pub(crate) struct Run {
     pub(crate) command: String,
@@ -21,7 +19,6 @@ pub(crate) struct Run {
     pub(crate) calm: Vec<Sample>,
     pub(crate) stalls: Vec<Stall>,
     pub(crate) events: Vec<Event>,
-    pub(crate) leaders_over_time: Vec<Leadership>,
     pub(crate) judgements: Vec<Judgement>,
     /// The faults that are unavailable on this machine, and why.
     pub(crate) skipped: Vec<(Fault, &'static str)>,
@@ -31,59 +28,23 @@ pub(crate) struct Run {
     pub(crate) failures: Vec<String>,
 }
 
-/// Writes the report into `folder`, and returns the path of its page.
+/// Writes the report into `folder`, and returns its path.
 pub(crate) fn write(run: &Run, folder: &Path) -> anyhow::Result<PathBuf> {
     std::fs::create_dir_all(folder)?;
-    let drawing = svg::draw(
-        &run.samples,
-        &run.events,
-        &run.leaders_over_time,
-        run.length_ns,
-    );
-    let sections = sections(run)?;
-    let mut markdown = format!("# Chaos, seed {}\n\n![timeline](timeline.svg)\n", run.seed);
-    let mut page = String::new();
-    for Section {
-        title,
-        paragraph,
-        head,
-        rows,
-    } in &sections
-    {
-        write!(markdown, "\n## {title}\n\n{paragraph}\n")?;
-        write!(
-            page,
-            "<h2>{}</h2>\n<p>{}</p>\n",
-            escaped(title),
-            escaped(paragraph)
-        )?;
-        if rows.is_empty() {
-            continue;
+    let mut text = format!("# Chaos, seed {}\n", run.seed);
+    for section in [outcome, availability, faults, operations, events, proofs] {
+        let section = section(run);
+        write!(text, "\n## {}\n\n{}\n", section.title, section.paragraph)?;
+        if !section.rows.is_empty() {
+            let rule = "---|".repeat(section.head.len());
+            write!(text, "\n| {} |\n|{rule}\n", section.head.join(" | "))?;
         }
-        write!(
-            markdown,
-            "\n| {} |\n|{}\n",
-            head.join(" | "),
-            "---|".repeat(head.len())
-        )?;
-        let cells = |cells: &[String], tag: &str| -> String {
-            cells
-                .iter()
-                .map(|cell| format!("<{tag}>{}</{tag}>", escaped(cell)))
-                .collect()
-        };
-        let head: Vec<String> = head.iter().map(|cell| (*cell).to_owned()).collect();
-        writeln!(page, "<table><tr>{}</tr>", cells(&head, "th"))?;
-        for row in rows {
-            writeln!(markdown, "| {} |", row.join(" | "))?;
-            writeln!(page, "<tr>{}</tr>", cells(row, "td"))?;
+        for row in section.rows {
+            writeln!(text, "| {} |", row.join(" | ").replace('\n', "<br>"))?;
         }
-        page.push_str("</table>\n");
     }
-    std::fs::write(folder.join("timeline.svg"), &drawing)?;
-    std::fs::write(folder.join("report.md"), markdown)?;
-    let file = folder.join("report.html");
-    std::fs::write(&file, html(run, &drawing, &page))?;
+    let file = folder.join("report.md");
+    std::fs::write(&file, text)?;
     Ok(file)
 }
 
@@ -94,17 +55,6 @@ struct Section {
     rows: Vec<Vec<String>>,
 }
 
-fn sections(run: &Run) -> anyhow::Result<Vec<Section>> {
-    Ok(vec![
-        outcome(run),
-        availability(run),
-        faults(run),
-        operations(run),
-        events(run),
-        proofs(run),
-    ])
-}
-
 fn outcome(run: &Run) -> Section {
     let verdict = if run.failures.is_empty() {
         "Passed."
@@ -112,13 +62,8 @@ fn outcome(run: &Run) -> Section {
         "FAILED."
     };
     let kept: usize = run.judgements.iter().map(|judgement| judgement.kept).sum();
-    let terms: std::collections::BTreeSet<u64> = run
-        .leaders_over_time
-        .iter()
-        .map(|reign| reign.term)
-        .collect();
     let paragraph = format!(
-        "{verdict} Seed {}, {:.1} minutes, {} operations of clients, {} faults, {} terms, {} pieces of data between the \
+        "{verdict} Seed {}, {:.1} minutes, {} operations of clients, {} faults, {} pieces of data between the \
          nodes. {kept} bookings were acknowledged and never touched again, and every one was there at the end. The seed \
          decides the schedule of faults and what clients ask; real time is not deterministic, so a replay is alike, not \
          the same: {}",
@@ -126,7 +71,6 @@ fn outcome(run: &Run) -> Section {
         run.length_ns as f64 / 6e10,
         run.samples.len(),
         run.events.len(),
-        terms.len(),
         run.pieces,
         run.command,
     );
@@ -354,23 +298,4 @@ fn ms(ns: u64) -> String {
     } else {
         format!("{:.0} ms", ns as f64 / 1e6)
     }
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
-        .replace('\n', "<br>")
-}
-
-fn html(run: &Run, drawing: &str, body: &str) -> String {
-    format!(
-        "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><title>Chaos, seed {0}</title>\n<style>\n\
-         body {{ font: 15px/1.5 system-ui, sans-serif; margin: 2rem auto; max-width: 1360px; padding: 0 1rem; \
-         color: #222 }}\nsvg {{ width: 100%; height: auto }}\ntable {{ border-collapse: collapse; font-size: 13px; \
-         margin: 1rem 0 }}\nth, td {{ text-align: left; padding: .25rem .75rem; border-bottom: 1px solid #ddd; \
-         vertical-align: top }}\nth {{ background: #f5f5f2 }}\nh1, h2 {{ line-height: 1.2; margin-top: 2rem }}\n\
-         </style></head><body>\n<h1>Chaos, seed {0}</h1>\n{drawing}\n{body}</body></html>\n",
-        run.seed
-    )
 }

@@ -25,7 +25,6 @@ use crate::report::{self, Run};
 use crate::rng::Rng;
 use crate::stalls;
 use crate::stats;
-use crate::timeline;
 use crate::tools::{self, Tools};
 
 const EPOCH: Duration = Duration::from_secs(120);
@@ -156,10 +155,6 @@ async fn whole(
     let mut world = World::make(options, nodes, tools).await?;
     let stop = Arc::new(AtomicBool::new(false));
     let stalling = stalls::watch(Arc::clone(&world.shared), Arc::clone(&stop));
-    let watching = tokio::spawn(timeline::watch(
-        Arc::clone(&world.shared),
-        Arc::clone(&stop),
-    ));
 
     let mut schedule = Schedule::new(possible.clone(), options.seed);
     let length = options
@@ -184,7 +179,6 @@ async fn whole(
     }
     let length_ns = world.shared.recorder.now();
     stop.store(true, Ordering::Relaxed);
-    let leaders_over_time = watching.await?;
     let stalls = stalling
         .join()
         .map_err(|_| anyhow::anyhow!("the watch for stalls panicked"))?;
@@ -228,7 +222,6 @@ async fn whole(
         calm,
         stalls,
         events,
-        leaders_over_time,
         judgements,
         skipped,
         pieces: world.cluster.net.pieces(),

@@ -17,13 +17,12 @@ mod disk;
 mod load;
 mod model;
 mod nodes;
-#[path = "../harness/rng.rs"]
-mod rng;
 
 use std::process::ExitCode;
 use std::str::FromStr;
 
 use anyhow::{Context as _, bail};
+use mesto_testing::rng;
 use tempfile::TempDir;
 
 use disk::Disk;

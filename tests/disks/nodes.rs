@@ -1,13 +1,12 @@
 //! Starts, stops and operates the processes of a cluster, each with a directory of its own.
 
 use std::fs::{self, File};
-use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Output, Stdio};
-use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
+use mesto_testing::processes::{chosen_binary, free_port};
 use serde_json::Value;
 
 use crate::model::WrongAnswer;
@@ -55,7 +54,7 @@ impl Nodes {
 
     /// Adds node `id`, with its data in `data`, to the configuration of all.
     pub(crate) fn add(&mut self, id: u64, data: PathBuf) -> anyhow::Result<()> {
-        let [http_port, peer_port] = free_ports();
+        let (http_port, peer_port) = (free_port(), free_port());
         self.nodes.push(NodeProcess {
             id,
             http_port,
@@ -131,9 +130,7 @@ impl Nodes {
     }
 
     fn mesto(&self) -> Command {
-        let program =
-            std::env::var_os("MESTO_BIN").unwrap_or_else(|| env!("CARGO_BIN_EXE_mesto").into());
-        let mut command = Command::new(program);
+        let mut command = Command::new(chosen_binary());
         command
             // Set for the whole shell, they would put all nodes into one folder.
             .env_remove("MESTO_DATA_DIR")
@@ -400,20 +397,4 @@ impl Drop for Nodes {
             }
         }
     }
-}
-
-/// Two ports that nobody uses just now, below those that the system gives to outgoing connections.
-fn free_ports() -> [u16; 2] {
-    static NEXT: AtomicU16 = AtomicU16::new(0);
-    const FIRST: u16 = 20_000;
-    const COUNT: u16 = 12_000;
-    // Within a namespace of its own this process may have the same number as others do outside, so the clock helps.
-    let since = std::time::UNIX_EPOCH.elapsed().unwrap_or_default();
-    let salt = std::process::id().wrapping_add(since.subsec_micros());
-    let start = u16::try_from(salt % u32::from(COUNT)).expect("it is below the count");
-    let mut candidates = std::iter::repeat_with(|| {
-        FIRST + (start + NEXT.fetch_add(1, Ordering::SeqCst) % COUNT) % COUNT
-    })
-    .filter(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok());
-    std::array::from_fn(|_| candidates.next().expect("it is endless"))
 }

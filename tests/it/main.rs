@@ -12,7 +12,4 @@ mod released;
 mod slips;
 mod text;
 
-#[path = "../checker/mod.rs"]
-mod checker;
-#[path = "../harness/rng.rs"]
-mod rng;
+use mesto_testing::{checker, rng};

@@ -27,9 +27,6 @@
 mod applied;
 mod audit;
 mod bugs;
-#[path = "../checker/mod.rs"]
-#[expect(dead_code, reason = "other tests use the rest of it")]
-mod checker;
 mod clients;
 mod clock;
 mod commands;
@@ -37,8 +34,6 @@ mod coverage;
 mod disk;
 mod faults;
 mod final_checks;
-#[path = "../harness/mod.rs"]
-mod harness;
 mod http;
 mod invariants;
 mod machine;
@@ -48,8 +43,6 @@ mod operator;
 mod panics;
 mod plan;
 mod recovery;
-#[path = "../harness/rng.rs"]
-mod rng;
 mod runs;
 mod shared;
 mod trace;
@@ -60,6 +53,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Parser;
+use mesto_testing::{checker, harness, rng};
 
 use crate::bugs::Bug;
 use crate::harness::Harness;

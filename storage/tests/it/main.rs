@@ -8,8 +8,8 @@ mod log_failures;
 mod log_model;
 mod power_cuts;
 mod read_snapshots;
-#[path = "../../../tests/harness/rng.rs"]
-mod rng;
 mod snapshots;
 mod state_model;
 mod state_tables;
+
+use mesto_testing::rng;

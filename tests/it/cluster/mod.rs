@@ -3,7 +3,6 @@
 //! Each test has its own folder, its own free ports and its own nodes, which end with the test, whatever its outcome.
 
 mod admin;
-pub(crate) mod api;
 mod archive;
 mod bookings;
 mod commands;
@@ -28,3 +27,5 @@ mod secrets;
 mod settings;
 mod systemd;
 mod waitlist;
+
+pub(crate) use mesto_testing::api;

@@ -47,7 +47,8 @@ async fn mail_backup_and_webhooks_are_set_once_and_outlive_the_leader() {
     cluster.book_one(&anna).await;
     cluster.await_emails(&server, "To: anna@", 1).await;
 
-    cluster.kill(cluster.leader().await);
+    let leader = cluster.leader().await;
+    cluster.kill(leader);
     let before = count(&server, "desks.example");
     cluster.book_one(&anna).await;
     cluster

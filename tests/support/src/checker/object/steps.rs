@@ -3,11 +3,11 @@
 use crate::checker::search::Step;
 
 /// The number of the booking that holds a slot, or `None` if the slot is free.
-pub(crate) type Holder = Option<u32>;
+pub type Holder = Option<u32>;
 
 /// An operation's effect on a slot of a desk or of a user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum HolderStep {
+pub enum HolderStep {
     /// A booking that was not there takes the slot, which was free.
     Take(u32),
     /// A booking that is there or elsewhere is here afterwards: the slot was free, or its own.
@@ -59,7 +59,7 @@ impl Step for HolderStep {
 
 /// How it stands with a booking. Places are numbered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Standing {
+pub enum Standing {
     /// It was not made.
     Absent,
     /// It holds its place.
@@ -78,7 +78,7 @@ pub(crate) enum Standing {
 
 /// An operation's effect on a booking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum BookingStep {
+pub enum BookingStep {
     /// It is made, at a place.
     Make(u32),
     /// The booking is at this place afterwards, with this version if the response had one. A move to its current place

@@ -10,43 +10,43 @@
 use std::sync::Arc;
 
 /// The name of a user, a desk, a booking or an idempotency key: visible characters but none of `, ; : =`, and no spaces.
-pub(crate) type Id = Arc<str>;
+pub type Id = Arc<str>;
 
 /// All that clients saw in one run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct History {
+pub struct History {
     /// In any order.
-    pub(crate) records: Vec<Record>,
+    pub records: Vec<Record>,
 }
 
 /// One request of one client. Each try under an idempotency key may be a record of its own, or all of them one record
 /// from the first call to the first answer that settled it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Record {
+pub struct Record {
     /// Which client; for people who read the history.
-    pub(crate) client: u64,
+    pub client: u64,
     /// When it asked, in ticks.
-    pub(crate) call: u64,
+    pub call: u64,
     /// `Mesto-Min-Index`, if it sent one.
-    pub(crate) min_index: Option<u64>,
-    pub(crate) action: Action,
+    pub min_index: Option<u64>,
+    pub action: Action,
     /// The response. `None` means that the outcome is unknown: a time-out, a broken connection, a problem with
     /// `outcome: unknown`. The action may take effect at any later time, or never.
-    pub(crate) answer: Option<Answer>,
+    pub answer: Option<Answer>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Answer {
+pub struct Answer {
     /// When it came, in ticks; not before the call.
-    pub(crate) at: u64,
+    pub at: u64,
     /// `Mesto-Index`, if it carried one.
-    pub(crate) index: Option<u64>,
-    pub(crate) outcome: Outcome,
+    pub index: Option<u64>,
+    pub outcome: Outcome,
 }
 
 /// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Action {
+pub enum Action {
     /// A booking of consecutive slots. Slots are named by when they start, in any unit.
     Create {
         user: Id,
@@ -93,7 +93,7 @@ pub(crate) enum Action {
 
 /// The result that a client received.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Outcome {
+pub enum Outcome {
     /// The booking that was made, cancelled, moved or asked for, as it is after that.
     Booking(BookingView),
     /// Each desk and slot that is free, of those asked about.
@@ -109,18 +109,18 @@ pub(crate) enum Outcome {
 
 /// A booking as somebody saw it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct BookingView {
-    pub(crate) booking: Id,
-    pub(crate) desk: Id,
-    pub(crate) slots: Vec<u64>,
+pub struct BookingView {
+    pub booking: Id,
+    pub desk: Id,
+    pub slots: Vec<u64>,
     /// Whether it is not cancelled.
-    pub(crate) active: bool,
+    pub active: bool,
     /// How often it was changed, from 1.
-    pub(crate) version: u64,
+    pub version: u64,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Refusal {
+pub enum Refusal {
     /// `slot_taken`: of the wanted slots, those that the booking in the way covers, as far as the answer tells.
     SlotTaken(Vec<u64>),
     /// `user_already_booked`.
@@ -137,7 +137,7 @@ pub(crate) enum Refusal {
 
 impl Action {
     /// Whether it is a read that any state may answer.
-    pub(crate) fn is_local(&self) -> bool {
+    pub fn is_local(&self) -> bool {
         match self {
             Self::Availability { local, .. }
             | Self::List { local, .. }
@@ -146,7 +146,7 @@ impl Action {
         }
     }
 
-    pub(crate) fn is_write(&self) -> bool {
+    pub fn is_write(&self) -> bool {
         match self {
             Self::Availability { .. } | Self::List { .. } | Self::Get { .. } => false,
             Self::Create { .. } | Self::Cancel { .. } | Self::Move { .. } => true,
@@ -154,7 +154,7 @@ impl Action {
     }
 
     /// Returns the acting user, if the action has one.
-    pub(crate) fn user(&self) -> Option<&Id> {
+    pub fn user(&self) -> Option<&Id> {
         match self {
             Self::Create { user, .. }
             | Self::Cancel { user, .. }
@@ -165,7 +165,7 @@ impl Action {
         }
     }
 
-    pub(crate) fn key(&self) -> Option<&Id> {
+    pub fn key(&self) -> Option<&Id> {
         match self {
             Self::Create { key, .. } | Self::Cancel { key, .. } | Self::Move { key, .. } => {
                 key.as_ref()
@@ -174,7 +174,7 @@ impl Action {
         }
     }
 
-    pub(crate) fn booking(&self) -> Option<&Id> {
+    pub fn booking(&self) -> Option<&Id> {
         match self {
             Self::Cancel { booking, .. }
             | Self::Move { booking, .. }
@@ -186,7 +186,7 @@ impl Action {
 
 impl Outcome {
     /// The bookings that it shows.
-    pub(crate) fn views(&self) -> &[BookingView] {
+    pub fn views(&self) -> &[BookingView] {
         match self {
             Self::Booking(view) => std::slice::from_ref(view),
             Self::Bookings { items, .. } => items,

@@ -8,19 +8,19 @@
 //! asked about) is a violation by itself.
 
 mod derive;
-pub(crate) mod steps;
+pub mod steps;
 
 use super::history::{Action, Id, Outcome, Record};
 use super::merge::Operation;
 use super::search::{Found, Item, Stuck, search};
 use super::verdict::Violation;
 
-pub(crate) use derive::objects;
+pub use derive::objects;
 use steps::{BookingStep, HolderStep};
 
 /// The measure of time that orders operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Clock {
+pub enum Clock {
     /// When clients called and were answered.
     RealTime,
     /// The log index that an answer carries: one moment for each operation.
@@ -29,13 +29,13 @@ pub(crate) enum Clock {
 
 /// An object and its operations.
 #[derive(Debug)]
-pub(crate) struct Object {
+pub struct Object {
     name: Name,
     items: Items,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Name {
+pub enum Name {
     /// A slot of a desk.
     Desk(Id, u64),
     /// A slot of a user.
@@ -51,7 +51,7 @@ enum Items {
 
 impl Object {
     /// How the object is called in messages.
-    pub(crate) fn name(&self) -> String {
+    pub fn name(&self) -> String {
         match &self.name {
             Name::Desk(desk, slot) => format!("slot {slot} of desk {desk}"),
             Name::User(user, slot) => format!("slot {slot} of user {user}"),
@@ -67,7 +67,7 @@ impl Object {
     }
 
     /// Looks for an order.
-    pub(crate) fn search(&self, budget: &mut u64) -> Found {
+    pub fn search(&self, budget: &mut u64) -> Found {
         match &self.items {
             Items::Holder(items) => told(search(items, budget)),
             Items::Booking(items) => told(search(items, budget)),
@@ -92,7 +92,7 @@ impl Object {
     }
 
     /// Builds the violation to report when no valid order exists.
-    pub(crate) fn violation(
+    pub fn violation(
         &self,
         operations: &[Operation],
         clock: Clock,

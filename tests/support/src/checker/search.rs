@@ -20,7 +20,7 @@ use std::hash::Hash;
 use crate::rng::Rng;
 
 /// An operation's effect on an object of one kind.
-pub(crate) trait Step {
+pub trait Step {
     type State: Copy + Eq + Hash + std::fmt::Debug;
     const START: Self::State;
     /// The state after it; `None` where it cannot have been answered as it was.
@@ -31,18 +31,18 @@ pub(crate) trait Step {
 
 /// One operation's part in an object.
 #[derive(Clone, Debug)]
-pub(crate) struct Item<S> {
-    pub(crate) operation: usize,
+pub struct Item<S> {
+    pub operation: usize,
     /// From when.
-    pub(crate) call: u64,
+    pub call: u64,
     /// Until when; `None` if it may also never happen. Equal to another's call, they are concurrent.
-    pub(crate) answer: Option<u64>,
-    pub(crate) step: S,
+    pub answer: Option<u64>,
+    pub step: S,
 }
 
 /// The result of a search.
 #[derive(Debug)]
-pub(crate) enum Found<T = String> {
+pub enum Found<T = String> {
     /// There is an order.
     Order,
     /// There is none.
@@ -53,15 +53,15 @@ pub(crate) enum Found<T = String> {
 
 /// The furthest that any order comes.
 #[derive(Debug)]
-pub(crate) struct Stuck<T> {
+pub struct Stuck<T> {
     /// The item (its number) which no order reaches in time.
-    pub(crate) item: usize,
+    pub item: usize,
     /// A state in which it was found impossible.
-    pub(crate) state: T,
+    pub state: T,
 }
 
 /// Looks for an order of `items`. Each step costs one of `budget`.
-pub(crate) fn search<S: Step>(items: &[Item<S>], budget: &mut u64) -> Found<S::State> {
+pub fn search<S: Step>(items: &[Item<S>], budget: &mut u64) -> Found<S::State> {
     let mut run = Run::new(items);
     while run.must_left > 0 {
         if *budget == 0 {

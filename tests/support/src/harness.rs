@@ -2,7 +2,7 @@
 
 /// Flattened into the arguments of such a binary.
 #[derive(Debug, clap::Args)]
-pub(crate) struct Harness {
+pub struct Harness {
     #[arg(hide = true)]
     filters: Vec<String>,
     #[arg(long, hide = true)]
@@ -34,7 +34,7 @@ pub(crate) struct Harness {
 
 impl Harness {
     /// Whether the binary called `name` has nothing to do: `cargo test NAME` means tests of other binaries.
-    pub(crate) fn means_others(&self, name: &str) -> bool {
+    pub fn means_others(&self, name: &str) -> bool {
         if let (true, Some(word)) = (self.by_hand, self.filters.first()) {
             let why = format!("what is \"{word}\"? See --help.\n");
             clap::Error::raw(clap::error::ErrorKind::UnknownArgument, why).exit();

@@ -50,31 +50,30 @@
 //!
 //! # Use
 //!
-//! `#[path = "../checker/mod.rs"] mod checker;` at the root of a test binary, beside `mod rng` from `tests/harness`, with
-//! `#[expect(dead_code)]` where a part of it is not needed; then fill a [`history::History`] and [`check`] it.
+//! Fill a [`history::History`] and [`check`] it.
 //!
 //! `tests/it/history_checker/` checks the checker: against brute force, against planted violations, against itself.
 
-pub(crate) mod attribute;
-pub(crate) mod history;
-pub(crate) mod merge;
-pub(crate) mod object;
-pub(crate) mod order;
-pub(crate) mod search;
-pub(crate) mod text;
-pub(crate) mod verdict;
+pub mod attribute;
+pub mod history;
+pub mod merge;
+pub mod object;
+pub mod order;
+pub mod search;
+pub mod text;
+pub mod verdict;
 
-pub(crate) use verdict::Verdict;
+pub use verdict::Verdict;
 
 use history::History;
 use search::Found;
 use verdict::Violation;
 
 /// Steps of search that are enough for any history that our tests make, a hundred times over.
-pub(crate) const BUDGET: u64 = 500_000_000;
+pub const BUDGET: u64 = 500_000_000;
 
 /// Checks a history. `budget` bounds the steps of all searches together.
-pub(crate) fn check(history: &History, budget: u64) -> Verdict {
+pub fn check(history: &History, budget: u64) -> Verdict {
     match judge(history, budget) {
         Ok(verdict) => verdict,
         Err(violation) => Verdict::Violation(Box::new(violation)),

@@ -15,7 +15,7 @@ use crate::checker::search::Item;
 use crate::checker::verdict::Violation;
 
 /// The objects of a history, in order of their first appearance.
-pub(crate) fn objects(operations: &[Operation], clock: Clock) -> Result<Vec<Object>, Violation> {
+pub fn objects(operations: &[Operation], clock: Clock) -> Result<Vec<Object>, Violation> {
     let mut derivation = Derivation::default();
     derivation.number(operations);
     let moments = moments(operations, clock);

@@ -12,40 +12,40 @@ use super::verdict::Violation;
 
 /// An operation that took effect at one moment, was refused at one moment, or has an unknown outcome.
 #[derive(Clone, Debug)]
-pub(crate) struct Operation {
+pub struct Operation {
     /// The first of its records.
-    pub(crate) record: Record,
+    pub record: Record,
     /// The first call, in ticks.
-    pub(crate) call: u64,
+    pub call: u64,
     /// The first answer that settled it.
-    pub(crate) answer: Option<Answer>,
+    pub answer: Option<Answer>,
     /// For a create: the booking that it made, if any client ever met it.
-    pub(crate) made: Option<Id>,
+    pub made: Option<Id>,
     /// For an unknown create whose booking was met: it took effect by then.
-    pub(crate) met: Option<Met>,
+    pub met: Option<Met>,
 }
 
 /// When a booking was first met.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Met {
+pub struct Met {
     /// In ticks.
-    pub(crate) at: u64,
+    pub at: u64,
     /// The least index of an answer that shows it.
-    pub(crate) index: Option<u64>,
+    pub index: Option<u64>,
 }
 
 impl Operation {
-    pub(crate) fn action(&self) -> &Action {
+    pub fn action(&self) -> &Action {
         &self.record.action
     }
 
-    pub(crate) fn outcome(&self) -> Option<&Outcome> {
+    pub fn outcome(&self) -> Option<&Outcome> {
         self.answer.as_ref().map(|answer| &answer.outcome)
     }
 }
 
 /// The operations of a history, in the order of their calls.
-pub(crate) fn merged(history: &History) -> Result<Vec<Operation>, Violation> {
+pub fn merged(history: &History) -> Result<Vec<Operation>, Violation> {
     let mut tries: BTreeMap<(Option<&Id>, &Id), Vec<&Record>> = BTreeMap::new();
     let mut operations = Vec::with_capacity(history.records.len());
     for record in &history.records {

@@ -10,32 +10,32 @@ use super::processes::{Cluster, OPERATOR};
 
 /// A signed-in person.
 #[derive(Clone)]
-pub(crate) struct Person {
-    pub(crate) email: String,
-    pub(crate) token: String,
+pub struct Person {
+    pub email: String,
+    pub token: String,
 }
 
 /// The status and body of a response.
 #[derive(Debug)]
-pub(crate) struct Response {
-    pub(crate) status: StatusCode,
-    pub(crate) body: Value,
+pub struct Response {
+    pub status: StatusCode,
+    pub body: Value,
 }
 
 impl Response {
-    pub(crate) fn code(&self) -> &str {
+    pub fn code(&self) -> &str {
         self.body["code"].as_str().unwrap_or_default()
     }
 }
 
 /// A free cell: a desk and when.
 #[derive(Clone, Debug)]
-pub(crate) struct Cell {
-    pub(crate) desk: String,
-    pub(crate) starts_at: String,
+pub struct Cell {
+    pub desk: String,
+    pub starts_at: String,
 }
 
-pub(crate) const PASSWORD: &str = "a-password-of-a-test";
+pub const PASSWORD: &str = "a-password-of-a-test";
 
 async fn read(response: reqwest::Response) -> Response {
     let status = response.status();
@@ -47,7 +47,7 @@ async fn read(response: reqwest::Response) -> Response {
 
 impl Cluster {
     /// One request to node `id`. `Err` is a failed connection.
-    pub(crate) async fn call(
+    pub async fn call(
         &self,
         id: u64,
         method: Method,
@@ -71,20 +71,20 @@ impl Cluster {
         Ok(read(request.send().await?).await)
     }
 
-    pub(crate) async fn get(&self, id: u64, path: &str, token: &str) -> Response {
+    pub async fn get(&self, id: u64, path: &str, token: &str) -> Response {
         self.call(id, Method::GET, path, Some(token), None, None)
             .await
             .expect("the node answers")
     }
 
-    pub(crate) async fn post(&self, id: u64, path: &str, token: &str, body: &Value) -> Response {
+    pub async fn post(&self, id: u64, path: &str, token: &str, body: &Value) -> Response {
         self.call(id, Method::POST, path, Some(token), None, Some(body))
             .await
             .expect("the node answers")
     }
 
     /// Registers a person on one node and signs them in on another.
-    pub(crate) async fn person(&self, name: &str) -> Person {
+    pub async fn person(&self, name: &str) -> Person {
         let ids = self.ids();
         let email = format!("{name}@example.org");
         let account = json!({ "email": email, "password": PASSWORD });
@@ -107,7 +107,7 @@ impl Cluster {
     }
 
     /// Registers some at a time: a node hashes few passwords at once, and each takes long where nothing is optimised.
-    pub(crate) async fn people(&self, prefix: &str, count: usize) -> Vec<Person> {
+    pub async fn people(&self, prefix: &str, count: usize) -> Vec<Person> {
         let names = (0..count).map(|number| format!("{prefix}-{number}"));
         let people = names.map(|name| async move { self.person(&name).await });
         futures_util::stream::iter(people)
@@ -117,7 +117,7 @@ impl Cluster {
     }
 
     /// Makes a space that is open day and night, with `desks` desks in one hall, bookable a year ahead.
-    pub(crate) async fn space(&self, slug: &str, desks: usize) {
+    pub async fn space(&self, slug: &str, desks: usize) {
         let all_day = json!([["00:00", "24:00"]]);
         let desks: Vec<Value> = (0..desks)
             .map(|number| json!({ "label": format!("D-{number}"), "x": number % 40, "y": number / 40 }))
@@ -139,7 +139,7 @@ impl Cluster {
     }
 
     /// Free cells of a space on one day, `days` days from tomorrow: none of them begins while a test runs, not at midnight either.
-    pub(crate) async fn cells(&self, slug: &str, days: i64, token: &str) -> Vec<Cell> {
+    pub async fn cells(&self, slug: &str, days: i64, token: &str) -> Vec<Cell> {
         let date = jiff::Zoned::now()
             .with_time_zone(jiff::tz::TimeZone::UTC)
             .date()
@@ -164,7 +164,7 @@ impl Cluster {
     }
 
     /// Books one cell on node `id`.
-    pub(crate) async fn book(
+    pub async fn book(
         &self,
         id: u64,
         person: &Person,
@@ -185,7 +185,7 @@ impl Cluster {
 
     /// Books a whole day of the space `house` for `people`, one desk each, all at once on node `id`. Returns the number
     /// of bookings.
-    pub(crate) async fn book_day(&self, id: u64, people: &[Person], day: i64) -> usize {
+    pub async fn book_day(&self, id: u64, people: &[Person], day: i64) -> usize {
         let cells = self.cells("house", day, &people[0].token).await;
         let mut desks: Vec<&str> = cells.iter().map(|cell| cell.desk.as_str()).collect();
         desks.dedup();
@@ -208,7 +208,7 @@ impl Cluster {
     }
 
     /// Books as a careful client does: the same key on another node after a failed connection or a retryable answer.
-    pub(crate) async fn book_surely(
+    pub async fn book_surely(
         &self,
         person: &Person,
         cell: &Cell,
@@ -232,7 +232,7 @@ impl Cluster {
     }
 
     /// All active bookings of a person, linearizable, from node `id`.
-    pub(crate) async fn active(&self, id: u64, person: &Person) -> Vec<Value> {
+    pub async fn active(&self, id: u64, person: &Person) -> Vec<Value> {
         let mut all = Vec::new();
         let mut path = "/bookings?status=active&limit=100".to_owned();
         loop {

@@ -17,7 +17,7 @@ use std::str::SplitWhitespace;
 
 use super::history::{Action, Answer, BookingView, History, Id, Outcome, Record, Refusal};
 
-pub(crate) fn write(history: &History) -> String {
+pub fn write(history: &History) -> String {
     let mut text = String::new();
     for record in &history.records {
         write_record(&mut text, record).expect("a string takes everything");
@@ -26,7 +26,7 @@ pub(crate) fn write(history: &History) -> String {
 }
 
 /// The history that a text is. An error names the line.
-pub(crate) fn read(text: &str) -> Result<History, String> {
+pub fn read(text: &str) -> Result<History, String> {
     let mut records = Vec::new();
     for (number, line) in (1..).zip(text.lines()) {
         let line = line.trim();

@@ -28,7 +28,7 @@ struct Stranger {
 }
 
 /// Gives each create the booking that it made.
-pub(crate) fn attribute(operations: &mut [Operation]) -> Result<(), Violation> {
+pub fn attribute(operations: &mut [Operation]) -> Result<(), Violation> {
     let mut makers: BTreeMap<Id, usize> = BTreeMap::new();
     for number in 0..operations.len() {
         let Some(made) = told(&operations[number]) else {

@@ -9,7 +9,7 @@ use super::text;
 const SHOWN: usize = 20;
 
 #[derive(Debug)]
-pub(crate) enum Verdict {
+pub enum Verdict {
     /// Everything can be explained.
     Linearizable {
         /// Operations, after tries under one key were merged.
@@ -31,15 +31,15 @@ pub(crate) enum Verdict {
 }
 
 #[derive(Clone, Debug)]
-pub(crate) struct Violation {
+pub struct Violation {
     /// In a sentence.
-    pub(crate) what: String,
+    pub what: String,
     /// The records that show it, a history of their own.
-    pub(crate) records: Vec<Record>,
+    pub records: Vec<Record>,
 }
 
 impl Verdict {
-    pub(crate) fn is_linearizable(&self) -> bool {
+    pub fn is_linearizable(&self) -> bool {
         matches!(self, Self::Linearizable { .. })
     }
 }

@@ -16,7 +16,7 @@ use super::merge::Operation;
 use super::verdict::Violation;
 
 /// Checks the indexes of all answers.
-pub(crate) fn check(history: &History, operations: &[Operation]) -> Result<(), Violation> {
+pub fn check(history: &History, operations: &[Operation]) -> Result<(), Violation> {
     history.records.iter().try_for_each(check_minimum)?;
     check_distinct(operations)?;
     let mut answered: Vec<(u64, u64, &Operation)> = operations
@@ -107,7 +107,7 @@ fn tells_of(operation: &Operation) -> Option<&Id> {
 }
 
 /// The index that an answer speaks for.
-pub(crate) fn spoken_for(operation: &Operation) -> Option<u64> {
+pub fn spoken_for(operation: &Operation) -> Option<u64> {
     let answer = operation.answer.as_ref()?;
     match &answer.outcome {
         Outcome::Refused(Refusal::NotFound | Refusal::Other | Refusal::NotApplied) => None,

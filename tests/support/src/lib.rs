@@ -1,0 +1,12 @@
+//! Support for tests and benchmarks: real nodes and their client, seeded random numbers, and the history checker.
+//!
+//! This package depends on no other package of the workspace, so the tests of each can use it.
+
+#[cfg(feature = "nodes")]
+pub mod api;
+pub mod checker;
+#[cfg(feature = "nodes")]
+pub mod harness;
+#[cfg(feature = "nodes")]
+pub mod processes;
+pub mod rng;
