@@ -3,12 +3,11 @@
 use mesto_booking::{
     Actor, Command, Instant, Refusal,
     acme::{Account, AcmeRecord, Attempt, Certificate, Challenge, MAX_CHAIN, PrivateKey},
-    codec,
     format::Since,
     query,
 };
 
-use crate::{golden::hex, world::World};
+use crate::{golden::Golden, world::World};
 
 fn put(record: AcmeRecord) -> Command {
     Command::PutAcmeRecord {
@@ -66,7 +65,6 @@ fn a_chain_may_be_longer_than_a_value_and_is_replaced_whole() {
     assert_eq!(query::acme_certificate(&world.store), Some(short));
 }
 
-/// These lines are apart from `booking.txt`, whose commands are also replayed against the first release.
 #[test]
 fn the_bytes_are_the_golden_ones_and_debug_shows_no_key() {
     let records = [
@@ -87,19 +85,12 @@ fn the_bytes_are_the_golden_ones_and_debug_shows_no_key() {
             error: Some("f".to_owned()),
         }),
     ];
-    let (mut world, mut lines) = (World::new(), Vec::new());
-    for command in records.map(put) {
+    let (mut world, mut golden) = (World::new(), Golden::open("acme"));
+    let names = ["account", "challenges", "certificate", "attempt"];
+    for (name, command) in names.into_iter().zip(records.map(put)) {
         assert!(!format!("{command:?}").contains("77"), "{command:?}");
-        let bytes = codec::encode(&command);
-        assert_eq!(codec::decode(&bytes), Ok(command.clone()));
-        lines.push(format!("command {}\n", hex(&bytes)));
+        golden.pin(name, command.clone());
         world.must(Actor::System, command);
     }
-    let stored = world.store.iter().filter(|(key, _)| key[0] == 0x70);
-    lines.extend(stored.map(|(key, value)| format!("stored.{} {}\n", hex(key), hex(value))));
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/acme.txt");
-    if std::env::var_os("MESTO_WRITE_GOLDEN").is_some() {
-        std::fs::write(path, lines.concat()).unwrap();
-    }
-    assert_eq!(lines.concat(), std::fs::read_to_string(path).unwrap());
+    golden.pin_records(&world.store, |table| table == 0x70);
 }

@@ -4,7 +4,6 @@ use mesto_booking::{
     Actor, Command, Refusal,
     accounts::account::Role,
     cluster_config::{ConfigChange, ConfigSecret},
-    codec,
     data_key::{self, DataKeyId, KeyPlace, Wrapped},
     format::Since,
     query,
@@ -12,7 +11,7 @@ use mesto_booking::{
     secret::KeySecret,
 };
 
-use crate::{golden::hex, world::World};
+use crate::{golden::Golden, world::World};
 
 const PASSWORD: ConfigSecret = ConfigSecret::SmtpPassword;
 
@@ -143,16 +142,8 @@ fn the_bytes_are_the_golden_ones() {
     let mut world = World::new();
     activate(&mut world, 1);
     let command = change(&world, "mail.a", "1", Some(wrapped(1)));
-    let bytes = codec::encode(&command);
-    assert_eq!(codec::decode(&bytes), Ok(command.clone()));
+    let mut golden = Golden::open("config");
+    golden.pin("command", command.clone());
     world.must(Actor::Operator, command);
-    let mut lines = format!("command {}\n", hex(&bytes));
-    for (key, value) in world.store.iter().filter(|(key, _)| key[0] == 0x97) {
-        lines += &format!("stored.{} {}\n", hex(key), hex(value));
-    }
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/config.txt");
-    if std::env::var_os("MESTO_WRITE_GOLDEN").is_some() {
-        std::fs::write(path, &lines).unwrap();
-    }
-    assert_eq!(lines, std::fs::read_to_string(path).unwrap());
+    golden.pin_records(&world.store, |table| table == 0x97);
 }

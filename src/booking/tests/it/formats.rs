@@ -16,7 +16,7 @@ use mesto_booking::{
     },
 };
 
-use crate::golden::hex;
+use crate::golden::Golden;
 use crate::world::{World, hall_draft, space_details};
 
 fn rename(world: &mut World, name: &str) -> Vec<u8> {
@@ -136,6 +136,7 @@ fn closures_with_wide_reasons_fit_the_store_or_are_refused() {
 
 #[test]
 fn only_a_cluster_whose_first_account_has_format_7_refuses_common_passwords() {
+    let mut golden = Golden::open("common_passwords");
     for (format, refuses) in [(6, false), (7, true)] {
         let mut world = World::new();
         world.format = format;
@@ -144,16 +145,7 @@ fn only_a_cluster_whose_first_account_has_format_7_refuses_common_passwords() {
         world.register("boris");
         let settings = query::settings_in_force(&world.store, 7);
         assert_eq!(settings.refuses_common_passwords(), refuses);
-        let bytes = codec::encode(&settings);
-        assert_eq!(
-            hex(&bytes),
-            if refuses {
-                "0307010000000001010000"
-            } else {
-                "0100000000"
-            }
-        );
-        assert_eq!(codec::decode(&bytes), Ok(settings));
+        golden.pin(&format!("format_{format}.settings"), settings);
     }
     let change = AccessCommand::ChangeSettings {
         retention: Default::default(),
@@ -163,7 +155,7 @@ fn only_a_cluster_whose_first_account_has_format_7_refuses_common_passwords() {
         expected_version: None,
         refuse_common_passwords: Added(Some(false)),
     };
-    assert_eq!(hex(&codec::encode(&change)), "0307010000000000010000");
+    golden.pin("change_settings", change);
 }
 
 #[test]
@@ -186,6 +178,6 @@ fn a_hall_is_refused_if_the_names_changed_since_the_proposer_saw_them() {
     assert_eq!(late, Err(Refusal::StaleSchedule { current: 1 }));
     // Every build must come to the same digest.
     let seen = query::names_digest(&world.store, Some(space), None);
-    assert_eq!(hex(&seen.to_be_bytes()), "124e0cb9e2941a05");
+    Golden::open("names_digest").pin_bytes("one_hall", &seen.to_be_bytes());
     world.must(Actor::Operator, put("Attic", seen));
 }

@@ -13,7 +13,7 @@ use mesto_booking::{
 };
 
 use crate::{
-    golden::{hex, unhex},
+    golden::Golden,
     guests::{hour, office, traces},
     world::{World, import_row},
 };
@@ -67,20 +67,11 @@ fn the_commands_and_the_outcome_keep_their_bytes() {
     };
     let booked = bookings(&world, import_row(anna, desks[0], hour(1, 9), 1), "T", 2);
     let outcome = world.must(Actor::Operator, booked.clone());
-    let commands = [members(vec![row]), booked, token(anna)];
-    let golden = [
-        "030701350001066140622e63640101410101010501",
-        "0307013501fc000001000102fc00000400fc00000300fd80f6346692010000fd00e56b669201000001fbe8070a07fb1c02010154fc00000400fc00000300fd80f6346692010000fd00e56b669201000001fbe8070a07fb1c02010154",
-        "03070136fc000004000707070707070707070707070707070707070707070707070707070707070707fdffdb1fd277e60000",
-    ];
-    let encoded = commands.each_ref().map(|it| hex(&codec::encode(it)));
-    assert_eq!(
-        (encoded, hex(&codec::encode(&outcome))),
-        (golden.map(String::from), "011a02000200".into())
-    );
-    for (command, bytes) in commands.into_iter().zip(golden) {
-        assert_eq!(codec::decode(&unhex(bytes)), Ok(command));
-    }
+    let mut golden = Golden::open("imports");
+    golden.pin("members", members(vec![row]));
+    golden.pin("bookings", booked);
+    golden.pin("invitation_token", token(anna));
+    golden.pin("outcome", outcome);
 }
 
 #[test]

@@ -4,7 +4,6 @@ use mesto_booking::{
     Actor, Command, Refusal,
     accounts::{access::AccessCommand, sso::SsoCommand},
     acme::{Account, AcmeRecord, Certificate, PrivateKey},
-    codec,
     data_key::{self, DataKeyId, KeyPlace, MAX_WRAPPED_BYTES, Wrappable, Wrapped},
     format::Since,
     ids::UserId,
@@ -13,7 +12,7 @@ use mesto_booking::{
     secret::{KeySecret, TotpSecret},
 };
 
-use crate::{golden::hex, world::World};
+use crate::{golden::Golden, world::World};
 
 /// `apply` never unwraps, so any bytes will do.
 fn wrapped(key: u8) -> Wrapped {
@@ -215,31 +214,23 @@ fn a_client_secret_is_rewrapped_and_its_loss_turns_passwords_on() {
     assert!(query::allows_passwords(&world.store));
 }
 
-/// These lines are apart from `booking.txt`, whose commands are also replayed against the first release.
 #[test]
 fn the_bytes_are_the_golden_ones() {
     let (mut world, _) = in_clear();
     let secret = KeySecret::new([8; 32]);
     let key = Wrappable::Wrapped(wrapped(1));
-    let mut lines = Vec::new();
-    for command in [
-        activate(1, false),
-        RotationCommand::Rewrap(rewrapped(&world, 1)).into(),
-        signing_key(key.clone(), true),
-        RotationCommand::DeskCodes { secret }.into(),
-        RotationCommand::WebhookKey { key }.into(),
+    let rewrap = RotationCommand::Rewrap(rewrapped(&world, 1));
+    let mut golden = Golden::open("rotation");
+    for (name, command) in [
+        ("data_key", activate(1, false)),
+        ("rewrap", rewrap.into()),
+        ("signing_key", signing_key(key.clone(), true)),
+        ("desk_codes", RotationCommand::DeskCodes { secret }.into()),
+        ("webhook_key", RotationCommand::WebhookKey { key }.into()),
     ] {
-        let bytes = codec::encode(&command);
-        assert_eq!(codec::decode(&bytes), Ok(command.clone()));
-        lines.push(format!("command {}\n", hex(&bytes)));
+        golden.pin(name, command.clone());
         world.must(Actor::Operator, command);
     }
-    let stored = world.store.iter();
-    let stored = stored.filter(|(key, _)| [0x07, 0x0a, 0x17, 0x66, 0x70, 0x86].contains(&key[0]));
-    lines.extend(stored.map(|(key, value)| format!("stored.{} {}\n", hex(key), hex(value))));
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/rotation.txt");
-    if std::env::var_os("MESTO_WRITE_GOLDEN").is_some() {
-        std::fs::write(path, lines.concat()).unwrap();
-    }
-    assert_eq!(lines.concat(), std::fs::read_to_string(path).unwrap());
+    let tables = [0x07, 0x0a, 0x17, 0x66, 0x70, 0x86];
+    golden.pin_records(&world.store, |table| tables.contains(&table));
 }

@@ -6,21 +6,14 @@ use mesto_booking::{
         Branding, BrandingChange, Color,
         image::{ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, ImageRecord},
     },
-    codec,
     ids::HallId,
 };
-use serde::{Serialize, de::DeserializeOwned};
 
-use super::{hex, unhex};
-
-#[track_caller]
-fn keeps<T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug>(value: T, golden: &str) {
-    assert_eq!(hex(&codec::encode(&value)), golden);
-    assert_eq!(codec::decode(&unhex(golden)), Ok(value));
-}
+use super::Golden;
 
 #[test]
 fn branding_and_images_keep_their_bytes() {
+    let mut golden = Golden::open("branding");
     let (id, accent) = (ImageId([7; 8]), Some(Color([1, 2, 3])));
     let branding = Branding {
         name: "Hub".parse().ok(),
@@ -28,14 +21,14 @@ fn branding_and_images_keep_their_bytes() {
         logo: Some(id),
         version: 4,
     };
-    keeps(branding, "0101034875620101020301070707070707070704");
+    golden.pin("branding", branding);
     let change = BrandingChange {
         name: None,
         accent: Some(None),
         logo: Some(Some(id)),
         expected_version: Some(4),
     };
-    keeps(change, "01000100010107070707070707070104");
+    golden.pin("change", change);
     let owner = ImageOwner::Hall(HallId::from_number(9));
     let info = ImageInfo {
         id,
@@ -50,11 +43,11 @@ fn branding_and_images_keep_their_bytes() {
         offset: 0,
         bytes: vec![0xff, 0xd8],
     };
-    keeps(part, "0107070707070707070109010403020002ffd8");
+    golden.pin("part", part);
     let record = ImageRecord {
         info,
         received_bytes: 2,
         pending_until: Some(Instant::from_ms(5)),
     };
-    keeps(record, "010707070707070707010901040302020105");
+    golden.pin("record", record);
 }

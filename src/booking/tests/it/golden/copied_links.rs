@@ -6,23 +6,20 @@ use mesto_booking::{
         identity::Identity,
         token::{Copier, OneTimeToken, Purpose},
     },
-    codec,
     format::Added,
     ids::UserId,
 };
 
-use super::{hex, unhex};
+use super::Golden;
 
 #[test]
 fn a_copied_link_needs_format_8_and_an_emailed_one_keeps_its_bytes() {
+    let mut golden = Golden::open("copied_links");
     let user = UserId::from_number(2);
-    for (copier, bytes) in [
-        (None, "01020205"),
-        (Some(Copier::Operator), "0308010202050100"),
-        (
-            Some(Copier::Admin { user, term: 9 }),
-            "03080102020501010209",
-        ),
+    for (name, copier) in [
+        ("emailed", None),
+        ("copied_by_operator", Some(Copier::Operator)),
+        ("copied_by_admin", Some(Copier::Admin { user, term: 9 })),
     ] {
         let token = OneTimeToken {
             user,
@@ -30,9 +27,7 @@ fn a_copied_link_needs_format_8_and_an_emailed_one_keeps_its_bytes() {
             expires_at: Instant::from_ms(5),
             copied_by: Added(copier),
         };
-        assert_eq!(hex(&codec::encode(&token)), bytes);
-        assert_eq!(codec::decode(&unhex(bytes)), Ok(token));
+        golden.pin(name, token);
     }
-    let copied = Identity::InvitationCopied { user };
-    assert_eq!(hex(&codec::encode(&copied)), "012a02");
+    golden.pin("event", Identity::InvitationCopied { user });
 }

@@ -3,14 +3,14 @@
 use mesto_booking::{
     Instant,
     bookings::info::{BookingInfo, Guest, StoredGuest},
-    codec,
     settings::RetentionChange,
 };
 
-use super::{hex, unhex};
+use super::Golden;
 
 #[test]
 fn a_bookings_text_and_the_retention_keep_their_bytes() {
+    let mut golden = Golden::open("guests");
     let info = BookingInfo {
         title: Some("T".parse().unwrap()),
         guest: Some(StoredGuest {
@@ -28,11 +28,6 @@ fn a_bookings_text_and_the_retention_keep_their_bytes() {
         guest_retention_days: Some(2),
         anonymize_after_days: Some(Some(8)),
     };
-    let golden = ["0101015401014e01056140622e630109010152", "010102010108"];
-    assert_eq!(
-        [hex(&codec::encode(&info)), hex(&codec::encode(&retention))],
-        golden
-    );
-    assert_eq!(codec::decode(&unhex(golden[0])), Ok(info));
-    assert_eq!(codec::decode(&unhex(golden[1])), Ok(retention));
+    golden.pin("info", info);
+    golden.pin("retention", retention);
 }

@@ -1,15 +1,16 @@
 //! Golden bytes of what format 7 adds to the mail outbox.
 
 use mesto_booking::{
-    Instant, codec,
+    Instant,
     format::{Added, Since},
     mail::{MailCommand, MailOutbox, Outage, OutageCause, OutageReason},
 };
 
-use super::{hex, unhex};
+use super::Golden;
 
 #[test]
 fn an_outage_keeps_its_bytes() {
+    let mut golden = Golden::open("mail_outage");
     let (cause, since) = (OutageCause::Login, Instant::from_ms(9));
     let reason = OutageReason { cause, code: 535 };
     let command = MailCommand::ReportOutage {
@@ -23,9 +24,6 @@ fn an_outage_keeps_its_bytes() {
         pushed_out: Added(Some(4)),
         outage: Added(Some(Outage { since, reason })),
     };
-    let golden = ["030701050104fb1702", "0307010102030104010904fb1702"];
-    let encoded = [hex(&codec::encode(&command)), hex(&codec::encode(&outbox))];
-    assert_eq!(encoded, golden);
-    assert_eq!(codec::decode(&unhex(golden[0])), Ok(command));
-    assert_eq!(codec::decode(&unhex(golden[1])), Ok(outbox));
+    golden.pin("report_outage", command);
+    golden.pin("outbox", outbox);
 }

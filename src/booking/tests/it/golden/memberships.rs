@@ -11,10 +11,11 @@ use mesto_booking::{
     spaces::desk_kind::DeskKind,
 };
 
-use super::privacy_and_removal::check;
+use super::Golden;
 
 #[test]
 fn memberships_keep_their_bytes() {
+    let mut golden = Golden::open("memberships");
     let plan = MembershipPlan {
         id: MembershipPlanId::from_number(1),
         name: "F".parse().expect("a name"),
@@ -42,18 +43,15 @@ fn memberships_keep_their_bytes() {
         owner: Some(owner),
         active: None,
     };
-    check(save, "0100010101014600000001000106");
-    check(MembershipCommand::DeletePlan { plan: plan.id }, "010101");
-    check(assign, "010207010800");
-    check(
-        MembershipCommand::ReleaseDesk { desk, interval },
-        "010307090a",
-    );
-    check(
-        MembershipCommand::TakeBackDesk { desk, interval },
-        "010407090a",
-    );
-    check(plan, "0101014601020103010101280506");
+    let delete = MembershipCommand::DeletePlan { plan: plan.id };
+    let release = MembershipCommand::ReleaseDesk { desk, interval };
+    let take_back = MembershipCommand::TakeBackDesk { desk, interval };
     let releases = vec![interval];
-    check(Assignment { owner, releases }, "010801090a");
+    golden.pin("save_plan", save);
+    golden.pin("delete_plan", delete);
+    golden.pin("assign_desk", assign);
+    golden.pin("release_desk", release);
+    golden.pin("take_back_desk", take_back);
+    golden.pin("plan", plan);
+    golden.pin("assignment", Assignment { owner, releases });
 }

@@ -1,14 +1,16 @@
 //! Golden bytes of commands, replies and stored values.
 //!
-//! `tests/golden/booking.txt` pins them, one `name hex` line each: a program that writes other bytes, or can no longer read
-//! these, would be incompatible with its own log. After adding values, run the tests with `MESTO_WRITE_GOLDEN=1`: the file must
-//! only gain lines.
+//! A build that writes other bytes, or cannot read these, is incompatible with its own log. [`Golden`] pins them.
+//!
+//! This module pins one history with every command and refusal of the first release. A further command would change the
+//! records at its end, so each later feature has a test and a golden file of its own.
 
 mod access;
 mod admin;
 mod branding;
 mod check_in_and_waitlist;
 mod copied_links;
+mod file;
 mod guests;
 mod mail_outage;
 mod memberships;
@@ -20,7 +22,7 @@ mod undo_and_recount;
 
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Placement, Refusal, Reply,
-    Stamp, StoreMut,
+    Stamp,
     accounts::account::Role,
     apply,
     bookings::{
@@ -49,8 +51,8 @@ use crate::{
     world::{hall_draft, local_of, moment, space_details, week_of},
 };
 use std::collections::BTreeSet;
-use std::fmt::Write as _;
-use std::path::PathBuf;
+
+pub(crate) use file::{Golden, hex, unhex};
 
 fn interval() -> Interval {
     Interval::new(moment(2, 600), moment(2, 660)).unwrap()
@@ -621,8 +623,8 @@ fn all_refusals() -> impl Iterator<Item = Refusal> {
         }])
 }
 
-/// Applies every command in turn. Comes back: the store as it was before sessions were closed and
-/// the account erased, when it held something of every kind; and the replies by name.
+/// Applies every command in turn. Returns the replies by name, and a store with records of every kind, in which the sessions
+/// are still open and the account is not erased.
 fn history() -> (MemoryStore, Vec<(String, Vec<u8>)>) {
     let (mut store, mut replies) = (MemoryStore::new(), Vec::new());
     let mut fullest = None;
@@ -651,19 +653,18 @@ fn history() -> (MemoryStore, Vec<(String, Vec<u8>)>) {
     (fullest.expect("a session is closed"), replies)
 }
 
-fn golden_lines() -> Vec<(String, Vec<u8>)> {
-    let mut lines: Vec<(String, Vec<u8>)> = Vec::new();
-    lines.extend(
-        envelopes()
-            .iter()
-            .map(|(name, envelope)| (format!("command.{name}"), envelope.encode())),
-    );
+#[test]
+fn the_first_release_keeps_its_bytes() {
+    let mut golden = Golden::open("booking");
+    for (name, envelope) in envelopes() {
+        let bytes = envelope.encode();
+        golden.pin_bytes(&format!("command.{name}"), &bytes);
+        assert_eq!(Envelope::decode(&bytes), Ok(envelope));
+    }
     let (store, replies) = history();
-    lines.extend(
-        replies
-            .into_iter()
-            .map(|(name, bytes)| (format!("reply.{name}"), bytes)),
-    );
+    for (name, bytes) in replies {
+        golden.pin_bytes(&format!("reply.{name}"), &bytes);
+    }
     for (at, refusal) in all_refusals().enumerate() {
         let name = format!("refusal.{at}.{}", refusal.code());
         let reply = Reply {
@@ -672,69 +673,15 @@ fn golden_lines() -> Vec<(String, Vec<u8>)> {
             result: Err(refusal),
             draw: None,
         };
-        lines.push((name, reply.encode()));
+        golden.pin_bytes(&name, &reply.encode());
+        assert_eq!(decode_reply(&reply.encode()), Ok(reply));
     }
-    let stored = |(key, value): (&[u8], &[u8])| (format!("stored.{}", hex(key)), value.to_vec());
-    lines.extend(store.iter().map(stored));
-    lines
-}
-
-fn golden_path() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/golden/booking.txt")
-}
-
-fn golden_file() -> Vec<(String, Vec<u8>)> {
-    let text = std::fs::read_to_string(golden_path()).unwrap();
-    let line = |line: &str| {
-        let (name, bytes) = line.split_once(' ').unwrap();
-        (name.to_owned(), unhex(bytes))
-    };
-    text.lines()
-        .filter(|line| !line.starts_with('#'))
-        .map(line)
-        .collect()
+    golden.pin_records(&store, |_| true);
 }
 
 #[test]
-fn current_encoding_matches_the_golden_bytes() {
-    let lines = golden_lines();
-    if std::env::var_os("MESTO_WRITE_GOLDEN").is_some() {
-        let mut text =
-            "# Bytes of the booking domain, format version 1: name, then hex.\n".to_owned();
-        for (name, bytes) in &lines {
-            writeln!(text, "{name} {}", hex(bytes)).unwrap();
-        }
-        std::fs::write(golden_path(), text).unwrap();
-    }
-    let golden = golden_file();
-    for (line, golden) in lines.iter().zip(&golden) {
-        assert_eq!(line, golden, "the bytes of {} have changed", line.0);
-    }
-    assert_eq!(lines.len(), golden.len());
-}
-
-#[test]
-fn golden_bytes_still_decode() {
-    let mut store = MemoryStore::new();
-    let mut commands = envelopes().into_iter();
-    let mut refusals = all_refusals();
-    for (name, bytes) in golden_file() {
-        match name.split('.').next().unwrap() {
-            "command" => assert_eq!(Envelope::decode(&bytes), Ok(commands.next().unwrap().1)),
-            "reply" => assert!(decode_reply(&bytes).unwrap().result.is_ok()),
-            "refusal" => assert_eq!(
-                decode_reply(&bytes).unwrap().result,
-                Err(refusals.next().unwrap())
-            ),
-            _ => store.put(&unhex(name.strip_prefix("stored.").unwrap()), bytes),
-        }
-    }
-    assert!(commands.next().is_none() && refusals.next().is_none());
-    assert_eq!(
-        store,
-        history().0,
-        "a state of old bytes is the state of today"
-    );
+fn queries_read_the_pinned_records() {
+    let (store, _) = history();
     let kinds: BTreeSet<u8> = store.iter().map(|(key, _)| key[0]).collect();
     assert_eq!(kinds.len(), 48, "records of every kind: {kinds:02x?}");
     let desk = query::desk(&store, DeskId::from_number(0x5_0000)).unwrap();
@@ -778,15 +725,4 @@ fn secrets_are_not_shown() {
             assert!(!shown.contains(secret), "{name} shows {secret}: {shown}");
         }
     }
-}
-
-pub(crate) fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
-}
-
-pub(crate) fn unhex(text: &str) -> Vec<u8> {
-    (0..text.len())
-        .step_by(2)
-        .map(|at| u8::from_str_radix(&text[at..at + 2], 16).unwrap())
-        .collect()
 }

@@ -7,20 +7,20 @@ use mesto_booking::{
     text::{Amenity, Slug},
 };
 
-use super::{hex, unhex};
+use super::Golden;
 
 #[test]
 fn a_room_keeps_its_bytes() {
+    let mut golden = Golden::open("rooms");
     let (width, height) = (200, 100);
     let spec = DeskSpec {
         kind: Added(Some(DeskKind::Room)),
         capacity: Added(Some(Some(8))),
         size: Added(Some(Some(Size { width, height }))),
     };
-    let golden = "03070101010101080101c864";
-    assert_eq!(hex(&codec::encode(&spec)), golden);
-    assert_eq!(codec::decode(&unhex(golden)), Ok(spec));
-    assert_eq!(hex(&codec::encode(&DeskSpec::default())), "01");
+    golden.pin("room", spec);
+    golden.pin("plain_desk", DeskSpec::default());
+    golden.pin("amenity", "4K".parse::<Amenity>().unwrap());
 }
 
 #[test]
@@ -28,7 +28,8 @@ fn only_an_amenity_that_is_no_slug_needs_format_7() {
     let encoded = |name: &str| codec::encode(&name.parse::<Amenity>().unwrap());
     let slug: Slug = "usb-c".parse().unwrap();
     assert_eq!(encoded("usb-c"), codec::encode(&slug));
-    assert_eq!(hex(&encoded("4K")), "03070102344b");
-    assert!(codec::decode::<Amenity>(&unhex("03070102344b")).is_ok());
-    assert!(codec::decode::<Amenity>(&unhex("0102344b")).is_err());
+    let bytes = encoded("4K");
+    assert_eq!(codec::format_of(&bytes), 7);
+    let without_format = &bytes[2..];
+    assert!(codec::decode::<Amenity>(without_format).is_err());
 }

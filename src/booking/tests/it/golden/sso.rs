@@ -11,9 +11,7 @@ use mesto_booking::{
     secret::TokenHash,
 };
 
-use super::privacy_and_removal::check;
-
-const SETTINGS: &str = "014e01690163010173010103612e62010172010161010101700101620102";
+use super::Golden;
 
 pub(crate) fn settings() -> ProviderSettings {
     ProviderSettings {
@@ -35,6 +33,7 @@ pub(crate) fn settings() -> ProviderSettings {
 
 #[test]
 fn single_sign_on_keeps_its_bytes() {
+    let mut golden = Golden::open("sso");
     let (id, user) = (ProviderId::from_number(3), UserId::from_number(4));
     let provider = Provider {
         id,
@@ -43,16 +42,19 @@ fn single_sign_on_keeps_its_bytes() {
         has_client_secret: true,
         version: 6,
     };
-    check(provider, &format!("010305{SETTINGS}0106"));
+    golden.pin("provider", provider);
     let save = SsoCommand::SaveProvider {
         provider: Some((id, 6)),
         settings: Box::new(settings()),
         client_secret: Some(None),
     };
-    check(save, &format!("0100010306{SETTINGS}0100"));
-    check(SsoCommand::DeleteProvider { provider: id }, "010103");
-    check(SsoCommand::AllowPasswords { allowed: true }, "010201");
-    check(SsoCommand::Unlink { user }, "010304");
+    golden.pin("save_provider", save);
+    golden.pin(
+        "delete_provider",
+        SsoCommand::DeleteProvider { provider: id },
+    );
+    golden.pin("passwords", SsoCommand::AllowPasswords { allowed: true });
+    golden.pin("unlink", SsoCommand::Unlink { user });
     let identity = LinkedIdentity {
         issuer: "i".to_owned(),
         subject: "s".to_owned(),
@@ -78,31 +80,21 @@ fn single_sign_on_keeps_its_bytes() {
         label: None,
         factor: None,
     };
-    let golden = format!(
-        "01040306017301056140612e62000101010001040104{}090000",
-        "08".repeat(32)
-    );
-    check(SsoCommand::SignIn(Box::new(sign_in)), &golden);
-    check(identity, "0101690173056140612e6207");
-}
+    golden.pin("sign_in", SsoCommand::SignIn(Box::new(sign_in)));
+    golden.pin("identity", identity.clone());
 
-#[test]
-fn additions_of_format_8_keep_their_bytes() {
     let settings = ProviderSettings {
         trust_unverified_emails: Added(Some(true)),
         session_hours: Added(Some(8)),
         tokens_lapse: Added(Some(true)),
         ..settings()
     };
-    check(settings, &format!("030801{SETTINGS}010101080101"));
+    golden.pin("format_8.settings", settings);
     let identity = LinkedIdentity {
-        issuer: "i".to_owned(),
-        subject: "s".to_owned(),
-        email: "a@a.b".parse().expect("an address"),
-        linked_at: Instant::from_ms(7),
         signed_in_at: Added(Some(Instant::from_ms(9))),
+        ..identity
     };
-    check(identity, "03080101690173056140612e62070109");
+    golden.pin("format_8.identity", identity);
     let session = Session {
         id: SessionId::from_number(2),
         user: UserId::from_number(4),
@@ -113,8 +105,5 @@ fn additions_of_format_8_keep_their_bytes() {
         label: None,
         provider: Added(Some(ProviderId::from_number(3))),
     };
-    check(
-        session,
-        &format!("0308010204{}050607000103", "08".repeat(32)),
-    );
+    golden.pin("format_8.session", session);
 }

@@ -3,7 +3,6 @@
 use mesto_booking::{
     Command, Instant, Interval,
     bookings::info::Guest,
-    codec,
     command::ImportRow,
     format::{Added, Since},
     ids::{BookingId, DeskId, SpaceId, UserId},
@@ -11,10 +10,11 @@ use mesto_booking::{
     spaces::recount::{Progress, Step},
 };
 
-use super::{hex, placement, unhex};
+use super::{Golden, placement};
 
 #[test]
 fn the_commands_keep_their_bytes() {
+    let mut golden = Golden::open("undo_and_recount");
     let (booking, space) = (BookingId::from_number(7), SpaceId::from_number(3));
     let restore = Command::RestoreBooking {
         since: Since,
@@ -50,21 +50,7 @@ fn the_commands_keep_their_bytes() {
         schedule_revision: 4,
         rows: vec![row],
     };
-    for (command, golden) in [
-        (
-            restore,
-            "0308013c07fc0000030001fd0041926b92010000fd802fc96b920100000001fd0094466492010000fd0094466492010000fd0018538892010000fbe8070a08fb580202",
-        ),
-        (
-            Command::Recount { since: Since, step },
-            "0308013d0304050107010709fbe8070a08fb5802",
-        ),
-        (
-            import.into(),
-            "03080135010304010506080901fbe8070a08fb5802000101014e00",
-        ),
-    ] {
-        assert_eq!(hex(&codec::encode(&command)), golden);
-        assert_eq!(codec::decode(&unhex(golden)), Ok(command));
-    }
+    golden.pin("restore_booking", restore);
+    golden.pin("recount", Command::Recount { since: Since, step });
+    golden.pin("import_guest", Command::from(import));
 }
