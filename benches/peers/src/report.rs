@@ -1,6 +1,5 @@
-//! The report: Markdown, charts, and the raw numbers beside them.
+//! The report: Markdown tables, and the raw numbers beside them.
 
-mod chart;
 mod markdown;
 mod reads;
 
@@ -8,39 +7,27 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::Context as _;
+use serde::Serialize;
 
-use crate::plan::{Pattern, Way};
+use crate::plan::Way;
 use crate::reads::Reads;
-use crate::results::{CellResult, PeerResult, Results};
-use chart::{Chart, Series};
-
-const NAME: &str = "bench-peers";
-const READS_NAME: &str = "bench-reads";
+use crate::results::{PeerResult, Results};
 
 /// Writes `bench-reads.md` and `bench-reads.json` below `folder`.
 pub(crate) fn write_reads(measured: &Reads, folder: &Path) -> anyhow::Result<()> {
-    fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
-    let mut json = serde_json::to_string_pretty(measured)?;
-    json.push('\n');
-    put(&folder.join(format!("{READS_NAME}.json")), &json)?;
-    let text = reads::document(measured);
-    put(&folder.join(format!("{READS_NAME}.md")), &text)
+    save(folder, "bench-reads", measured, &reads::document(measured))
 }
 
-/// Writes `bench-peers.md`, `bench-peers.json` and `images/bench-peers-*.svg` below `folder`.
+/// Writes `bench-peers.md` and `bench-peers.json` below `folder`.
 pub(crate) fn write(results: &Results, folder: &Path) -> anyhow::Result<()> {
-    let images = folder.join("images");
-    fs::create_dir_all(&images).with_context(|| format!("cannot create {}", images.display()))?;
-    for (name, chart) in charts(results) {
-        put(&images.join(format!("{NAME}-{name}.svg")), &chart.to_svg())?;
-    }
-    let mut json = serde_json::to_string_pretty(results)?;
-    json.push('\n');
-    put(&folder.join(format!("{NAME}.json")), &json)?;
-    put(
-        &folder.join(format!("{NAME}.md")),
-        &markdown::document(results),
-    )
+    save(folder, "bench-peers", results, &markdown::document(results))
+}
+
+fn save(folder: &Path, name: &str, numbers: &impl Serialize, text: &str) -> anyhow::Result<()> {
+    fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
+    let json = serde_json::to_string_pretty(numbers)? + "\n";
+    put(&folder.join(format!("{name}.json")), &json)?;
+    put(&folder.join(format!("{name}.md")), text)
 }
 
 /// Reads the raw numbers of an earlier run.
@@ -75,68 +62,11 @@ fn shown(name: &str) -> &str {
     }
 }
 
-fn charts(results: &Results) -> Vec<(&'static str, Chart)> {
-    let chart = |title: &str, pattern, value: fn(&CellResult) -> f64| Chart {
-        title: title.to_owned(),
-        across: results.clients(),
-        series: results
-            .peers
-            .iter()
-            .map(|peer| series(peer, pattern, value))
-            .collect(),
-    };
-    let different = Pattern::Different;
-    vec![
-        (
-            "rate",
-            chart("Bookings a second, different desks", different, |cell| {
-                cell.booked_per_s
-            }),
-        ),
-        (
-            "hot",
-            chart("Bookings a second, one hot desk", Pattern::Hot, |cell| {
-                cell.booked_per_s
-            }),
-        ),
-        (
-            "p99",
-            chart(
-                "Latency, 99 of 100, ms, different desks",
-                different,
-                |cell| cell.p99_us.map_or(0.0, f64::from) / 1_000.0,
-            ),
-        ),
-        (
-            "cpu",
-            chart(
-                "CPU-seconds of all servers for 1,000 bookings, different desks",
-                different,
-                |cell| cell.server_cpu_s_per_1000.unwrap_or(0.0),
-            ),
-        ),
-    ]
-}
-
-fn series(peer: &PeerResult, pattern: Pattern, value: fn(&CellResult) -> f64) -> Series {
-    let way = usual_way(peer);
-    let of_pattern = peer
-        .cells
-        .iter()
-        .filter(|result| result.cell.pattern == pattern && result.cell.way == way);
-    Series {
-        name: shown(&peer.about.name).to_owned(),
-        points: of_pattern
-            .map(|result| (result.cell.clients, value(result)))
-            .collect(),
-    }
-}
-
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
-    use crate::plan::Cell;
-    use crate::results::{About, Baseline, Check, Machine, RoundTrip};
+    use crate::plan::{Cell, Pattern};
+    use crate::results::{About, Baseline, CellResult, Check, Machine, RoundTrip};
 
     /// A cell with this rate, its other figures made of it.
     pub(crate) fn cell(clients: u32, pattern: Pattern, way: Way, rate: f64) -> CellResult {
@@ -240,24 +170,9 @@ pub(crate) mod tests {
         write(&results(), &folder).expect("it is written");
         let text = |name: &str| fs::read_to_string(folder.join(name)).expect("it is there");
         let first = text("bench-peers.md");
-        for chart in ["rate", "hot", "p99", "cpu"] {
-            let image = format!("images/bench-peers-{chart}.svg");
-            assert!(first.contains(&image), "{image} is shown");
-            assert!(text(&image).starts_with("<svg "));
-        }
         let again = read(&folder.join("bench-peers.json")).expect("it is read");
         write(&again, &folder).expect("it is written");
         assert_eq!(text("bench-peers.md"), first);
         fs::remove_dir_all(folder).expect("it is ours");
-    }
-
-    #[test]
-    fn a_chart_shows_each_peer_once_in_its_usual_way() {
-        for (name, chart) in charts(&results()) {
-            assert_eq!(chart.series.len(), 4, "{name}");
-            for series in &chart.series {
-                assert_eq!(series.points.len(), 4, "{name}: {}", series.name);
-            }
-        }
     }
 }

@@ -2,7 +2,6 @@
 
 use std::fmt::Write as _;
 
-use super::chart::number;
 use super::{shown, usual_way};
 use crate::plan::{Pattern, Way};
 use crate::results::{Baseline, CellResult, Machine, PeerResult, Results};
@@ -38,9 +37,6 @@ pub(super) fn document(results: &Results) -> String {
     }
     who(&mut text, results);
     rates(&mut text, results, Pattern::Different);
-    text.push_str(
-        "![Latency](images/bench-peers-p99.svg)\n\n![CPU](images/bench-peers-cpu.svg)\n\n",
-    );
     rates(&mut text, results, Pattern::Hot);
     text.push_str("## All figures\n\n");
     text.push_str(
@@ -168,17 +164,15 @@ fn who(text: &mut String, results: &Results) {
 }
 
 fn rates(text: &mut String, results: &Results, pattern: Pattern) {
-    let (title, note, image) = match pattern {
+    let (title, note) = match pattern {
         Pattern::Different => (
             "Different desks",
             "Bookings a second; each client books desks and users of its own.",
-            "rate",
         ),
         Pattern::Hot => (
             "One hot desk",
             "Bookings a second of one desk. Each of its slots is wanted twice, so for each booking there is a refusal, which \
              is not counted here; both are decided in the same way.",
-            "hot",
         ),
     };
     put(text, &format!("## {title}\n\n{note}\n"));
@@ -204,10 +198,7 @@ fn rates(text: &mut String, results: &Results, pattern: Pattern) {
             );
         }
     }
-    put(
-        text,
-        &format!("\n![{title}](images/bench-peers-{image}.svg)\n"),
-    );
+    text.push('\n');
 }
 
 fn in_way(peer: &PeerResult, way: Way) -> String {
@@ -343,6 +334,29 @@ fn method(text: &mut String, results: &Results) {
     );
 }
 
+/// Formats a number with thousands separators, and with decimals only below 10.
+pub(super) fn number(value: f64) -> String {
+    let places = match value.abs() {
+        0.0 => 0,
+        size if size < 0.1 => 3,
+        size if size < 1.0 => 2,
+        size if size < 10.0 && value.fract() != 0.0 => 1,
+        _ => 0,
+    };
+    let text = format!("{value:.places$}");
+    if places > 0 {
+        return text;
+    }
+    let mut grouped = String::new();
+    for (at, digit) in text.chars().enumerate() {
+        if at > 0 && (text.len() - at).is_multiple_of(3) && digit != '-' {
+            grouped.push(',');
+        }
+        grouped.push(digit);
+    }
+    grouped
+}
+
 /// Microseconds as milliseconds.
 pub(super) fn ms(us: u32) -> String {
     // A round trip without work takes some tens of microseconds.
@@ -364,6 +378,22 @@ mod tests {
 
     fn lines_with<'a>(text: &'a str, word: &str) -> Vec<&'a str> {
         text.lines().filter(|line| line.contains(word)).collect()
+    }
+
+    #[test]
+    fn numbers_are_as_people_write_them() {
+        for (value, expected) in [
+            (0.0, "0"),
+            (0.05, "0.050"),
+            (0.2, "0.20"),
+            (1.0, "1"),
+            (2.5, "2.5"),
+            (999.4, "999"),
+            (1_000.0, "1,000"),
+            (1_234_567.0, "1,234,567"),
+        ] {
+            assert_eq!(number(value), expected);
+        }
     }
 
     #[test]

@@ -1,7 +1,6 @@
 //! The text of the report about reads.
 
-use super::chart::number;
-use super::markdown::{busy, cell_text, machine, ms, nothing, put};
+use super::markdown::{busy, cell_text, machine, ms, nothing, number, put};
 use crate::reads::{Reads, Row, Watched};
 use crate::results::count;
 
