@@ -17,7 +17,6 @@ use mesto_booking::{
     },
 };
 use mesto_service::reports::analytics::{AnalyticsQuery, analyse};
-use std::collections::BTreeSet;
 use std::hint::black_box;
 
 const DESKS: usize = 1_000;
@@ -104,15 +103,9 @@ impl Year {
     }
 
     fn desks(&mut self, hall: HallId, count: usize) -> Vec<DeskId> {
-        let draft = |number: usize| DeskDraft {
-            id: None,
-            zone: None,
-            label: format!("A-{number}").parse().expect("a good label"),
-            at: Point { x: 1, y: 1 },
-            rotation_degrees: 0,
-            spec: Default::default(),
-            features: BTreeSet::new(),
-            active: true,
+        let draft = |number: usize| {
+            let label = format!("A-{number}").parse().expect("a good label");
+            DeskDraft::new(label, Point { x: 1, y: 1 })
         };
         let drafts: Vec<DeskDraft> = (0..count).map(draft).collect();
         let pages = drafts.chunks(MAX_DESKS_PER_COMMAND);

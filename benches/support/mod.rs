@@ -1,7 +1,5 @@
 //! The benchmarks' fixture: a space with many bookings, without a log, a network or a disk.
 
-use std::collections::BTreeSet;
-
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
     Stamp, apply,
@@ -203,19 +201,9 @@ impl Space {
 
 fn desk(number: u64) -> DeskDraft {
     let at = |n: u64| u16::try_from(n * 10).expect("a small number");
-    DeskDraft {
-        id: None,
-        zone: None,
-        label: format!("D-{number}").parse().expect("a good label"),
-        at: Point {
-            x: at(number % 20),
-            y: at(number / 20),
-        },
-        rotation_degrees: 0,
-        spec: Default::default(),
-        features: BTreeSet::new(),
-        active: true,
-    }
+    let (x, y) = (at(number % 20), at(number / 20));
+    let label = format!("D-{number}").parse().expect("a good label");
+    DeskDraft::new(label, Point { x, y })
 }
 
 pub(crate) fn hour_of(hour: u64) -> Interval {

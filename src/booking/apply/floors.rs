@@ -148,15 +148,9 @@ impl Entry<'_> {
 
 /// The desks of a floor as drafts of their own, now that its zones have ids.
 fn drafts(desks: Vec<FloorDesk>, zones: &[Zone]) -> Vec<DeskDraft> {
-    let draft = |desk: FloorDesk| DeskDraft {
-        id: desk.id,
-        zone: desk.zone.map(|number| zones[usize::from(number)].id),
-        label: desk.label,
-        at: desk.at,
-        rotation_degrees: desk.rotation_degrees,
-        features: desk.features,
-        spec: desk.spec,
-        active: desk.active,
+    let draft = |desk: FloorDesk| {
+        let zone = desk.zone.map(|number| zones[usize::from(number)].id);
+        desk.in_zone(zone)
     };
     desks.into_iter().map(draft).collect()
 }

@@ -335,24 +335,7 @@ impl Entry<'_> {
     pub(super) fn put_desk(&mut self, hall: &Hall, draft: DeskDraft) -> DeskId {
         let id = draft.id.unwrap_or_else(|| self.make_desk(hall));
         let old = keys::DESK.get(self.store, id);
-        let (kind, capacity, size) = draft.spec.applied_to(old.as_ref());
-        let desk = Desk {
-            id,
-            space: hall.space,
-            hall: hall.id,
-            zone: draft.zone,
-            label: draft.label,
-            at: draft.at,
-            rotation_degrees: draft.rotation_degrees,
-            features: draft.features.into_iter().collect(),
-            kind: kind.stored(),
-            capacity: Added(capacity),
-            size: Added(size),
-            active: draft.active,
-            version: old.as_ref().map_or(0, |old| old.version) + 1,
-            archived: Added(None),
-            assignment: Added(old.as_ref().and_then(|old| old.assignment.0.clone())),
-        };
+        let desk = Desk::from_draft(id, (hall.space, hall.id), draft, old.as_ref());
         self.save_desk(&desk, old.as_ref());
         id
     }

@@ -1,10 +1,11 @@
-//! The layout: spaces, halls, zones and desks.
+//! The layout: spaces, halls and zones, and the floors that hold their [desks](super::desk).
 //!
 //! A change of a space, or of a zone's rules, raises its `schedule_revision`. The proposer names the revision by which
 //! it placed an interval on the grid; a booking placed by an older one is refused and placed
 //! again. Nothing that has had a booking is ever deleted: see [`removal`](super::removal).
 
-pub use super::desk_kind::{DeskKind, DeskSpec, Size};
+pub use super::desk::{Desk, DeskDraft, DeskSpec, FloorDesk};
+pub use super::desk_kind::{DeskKind, Size};
 pub use super::rules::{
     CheckIn, DEFAULT_DAYS_AHEAD, MAX_BUFFER_MINUTES, MAX_CLOSURES, MAX_DAYS_AHEAD,
     MAX_NOTICE_MINUTES, Rules, ZoneRules,
@@ -14,13 +15,12 @@ use super::{
     removal::Archived,
     rules::check_closures,
 };
-use crate::text::{Amenity, Label, Name, Slug, TimeZoneName};
+use crate::text::{Label, Name, Slug, TimeZoneName};
 use crate::{
     branding::image::ImageId,
     format::Added,
-    ids::{DeskId, HallId, SpaceId, ZoneId},
+    ids::{HallId, SpaceId, ZoneId},
     instant::Instant,
-    memberships::assignment::Assignment,
     reply::Invalid,
 };
 use serde::{Deserialize, Serialize};
@@ -278,92 +278,12 @@ impl Plan {
     }
 }
 
-/// A desk, a room or a parking space, as the state holds it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Desk {
-    pub id: DeskId,
-    pub space: SpaceId,
-    pub hall: HallId,
-    /// In which zone, if any.
-    pub zone: Option<ZoneId>,
-    /// The desk's label, unique in its hall.
-    pub label: Label,
-    /// The position of the desk's centre on the hall's plan.
-    pub at: Point,
-    /// Degrees clockwise, 0 to 359.
-    pub rotation_degrees: u16,
-    /// The desk's amenities (`monitor`, `standing`, `window`), sorted and without duplicates.
-    pub features: Vec<Amenity>,
-    /// See [`Desk::kind()`].
-    pub kind: Added<7, DeskKind>,
-    /// How many people it is for.
-    pub capacity: Added<7, u16>,
-    /// Its size on the plan, if that is not the usual one of its kind.
-    pub size: Added<7, Size>,
-    /// Whether it can be booked.
-    pub active: bool,
-    /// Counts changes of this record, from 1.
-    pub version: u32,
-    pub archived: Added<7, Archived>,
-    /// Set if the desk is assigned to a member.
-    pub assignment: Added<7, Assignment>,
-}
-
-/// The attributes of a desk that an admin sets.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DeskDraft {
-    /// The desk to change; `None` makes one.
-    pub id: Option<DeskId>,
-    /// In which zone of the hall, if any.
-    pub zone: Option<ZoneId>,
-    /// Unique in the hall.
-    pub label: Label,
-    /// The position of the desk's centre on the hall's plan.
-    pub at: Point,
-    /// Degrees clockwise, 0 to 359.
-    pub rotation_degrees: u16,
-    /// The desk's amenities; at most [`MAX_FEATURES`].
-    pub features: BTreeSet<Amenity>,
-    pub spec: DeskSpec,
-    /// Whether it can be booked.
-    pub active: bool,
-}
-
-impl DeskDraft {
-    pub fn validate(&self, plan: &Plan) -> Result<(), Invalid> {
-        check(plan.holds(self.at), Invalid::DeskPosition)?;
-        check(self.rotation_degrees < 360, Invalid::DeskRotation)?;
-        check(self.features.len() <= MAX_FEATURES, Invalid::DeskFeatures)?;
-        self.spec.validate()
-    }
-}
-
 /// A hall and all its contents, as an admin sets them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FloorDraft {
     pub hall: HallDraft,
     /// Desks to make or change, at most [`MAX_DESKS_PER_HALL`]; those that are left out stay as they are.
     pub desks: Vec<FloorDesk>,
-}
-
-/// A desk of a floor, as [`DeskDraft`]: but its zone may be as new as itself.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct FloorDesk {
-    /// The desk to change; `None` makes one.
-    pub id: Option<DeskId>,
-    /// In which of the draft's zones, counted from 0, if in any.
-    pub zone: Option<u8>,
-    /// Unique in the hall.
-    pub label: Label,
-    /// The position of the desk's centre on the hall's plan.
-    pub at: Point,
-    /// Degrees clockwise, 0 to 359.
-    pub rotation_degrees: u16,
-    /// The desk's amenities; at most [`MAX_FEATURES`].
-    pub features: BTreeSet<Amenity>,
-    pub spec: DeskSpec,
-    /// Whether it can be booked.
-    pub active: bool,
 }
 
 impl FloorDraft {
@@ -377,51 +297,12 @@ impl FloorDraft {
         for desk in &self.desks {
             let in_a_zone = desk.zone.is_none_or(|number| usize::from(number) < zones);
             check(in_a_zone, Invalid::Zones)?;
-            check(self.hall.plan.holds(desk.at), Invalid::DeskPosition)?;
-            check(desk.rotation_degrees < 360, Invalid::DeskRotation)?;
-            check(desk.features.len() <= MAX_FEATURES, Invalid::DeskFeatures)?;
-            desk.spec.validate()?;
+            desk.validate(&self.hall.plan)?;
         }
         Ok(())
     }
 }
 
-impl Desk {
-    #[must_use]
-    pub fn kind(&self) -> DeskKind {
-        self.kind.0.unwrap_or_default()
-    }
-
-    /// Whether putting the draft would change nothing.
-    #[must_use]
-    pub fn is_as_drafted(&self, draft: &DeskDraft) -> bool {
-        // No `..`, so that a new field must be compared too: otherwise a change of it alone would be dropped.
-        let DeskDraft {
-            id: _,
-            zone,
-            label,
-            at,
-            rotation_degrees,
-            features,
-            spec,
-            active,
-        } = draft;
-        self.zone == *zone
-            && self.label == *label
-            && self.at == *at
-            && self.rotation_degrees == *rotation_degrees
-            && self.features.iter().eq(features.iter())
-            && spec.changes_to(Some(self)) == DeskSpec::default()
-            && self.active == *active
-            && !self.is_archived()
-    }
-
-    #[must_use]
-    pub fn is_archived(&self) -> bool {
-        self.archived.0.is_some()
-    }
-}
-
-fn check(holds: bool, otherwise: Invalid) -> Result<(), Invalid> {
+pub(super) fn check(holds: bool, otherwise: Invalid) -> Result<(), Invalid> {
     if holds { Ok(()) } else { Err(otherwise) }
 }

@@ -2,6 +2,7 @@
 
 pub mod block;
 pub mod calendar;
+pub mod desk;
 pub mod desk_kind;
 pub mod layout;
 pub mod recount;

@@ -202,27 +202,14 @@ mod tests {
     use super::*;
     use mesto_booking::{
         ids::{DeskId, HallId, SpaceId},
-        spaces::layout::Point,
+        spaces::layout::{DeskDraft, Point},
     };
 
     fn desk(x: u16, y: u16, rotation_degrees: u16) -> Desk {
-        Desk {
-            id: DeskId::from_number(1),
-            space: SpaceId::from_number(1),
-            hall: HallId::from_number(1),
-            zone: None,
-            label: "A-1".parse().expect("a label"),
-            at: Point { x, y },
-            rotation_degrees,
-            features: Vec::new(),
-            kind: Default::default(),
-            capacity: Default::default(),
-            size: Default::default(),
-            active: true,
-            version: 1,
-            assignment: Default::default(),
-            archived: Default::default(),
-        }
+        let mut draft = DeskDraft::new("A-1".parse().expect("a label"), Point { x, y });
+        draft.rotation_degrees = rotation_degrees;
+        let place = (SpaceId::from_number(1), HallId::from_number(1));
+        Desk::from_draft(DeskId::from_number(1), place, draft, None)
     }
 
     #[test]

@@ -8,8 +8,8 @@ use mesto_booking::{
     ids::{HallId, SpaceId},
     query,
     spaces::layout::{
-        Desk, DeskKind, DeskSpec, FloorDesk, FloorDraft, HallDraft, MAX_DESKS_PER_HALL,
-        MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_PLAN_SIDE, Plan, Point, Space, ZoneDraft, ZoneRules,
+        Desk, DeskKind, FloorDesk, FloorDraft, HallDraft, MAX_DESKS_PER_HALL, MAX_FEATURES,
+        MAX_HALLS_PER_SPACE, MAX_PLAN_SIDE, Plan, Point, Space, ZoneDraft, ZoneRules,
         digest_of_names,
     },
     text::{Amenity, Name},
@@ -229,16 +229,7 @@ impl Floor {
         }
         let mut draft = match old {
             Some(old) => old.draft.clone(),
-            None => FloorDesk {
-                id: None,
-                zone: None,
-                label: parse(Field::Label, &row.label)?,
-                at: Point { x: 0, y: 0 },
-                rotation_degrees: 0,
-                features: BTreeSet::new(),
-                spec: DeskSpec::default(),
-                active: true,
-            },
+            None => FloorDesk::new(parse(Field::Label, &row.label)?, Point { x: 0, y: 0 }),
         };
         fill(&mut draft, row, stored)?;
         // Last, because it may add a zone.
@@ -380,14 +371,12 @@ impl Floor {
 
 /// Copies a row's attributes to a desk, except its zone.
 fn fill(draft: &mut FloorDesk, row: &DeskRow, stored: Option<&Desk>) -> Result<(), RowError> {
-    let spec = DeskSpec {
-        kind: Added(row.kind),
-        capacity: Added(row.capacity.map(Some)),
-        size: Added(None),
-    };
+    let spec = &mut draft.spec;
+    spec.kind = Added(row.kind);
+    spec.capacity = Added(row.capacity.map(Some));
     spec.validate()
         .map_err(|why| RowError::new(Field::Capacity, "out_of_range", why.to_string()))?;
-    draft.spec = spec.changes_to(stored);
+    spec.retain_changes(stored);
     if let Some((x, y)) = row.at {
         if x.max(y) > MAX_PLAN_SIDE {
             let field = if x > y { Field::X } else { Field::Y };
@@ -422,16 +411,7 @@ fn amenities(names: &[String], old: &BTreeSet<Amenity>) -> Result<BTreeSet<Ameni
 impl Item {
     fn stored(zone: Option<u8>, desk: Desk) -> Self {
         Self {
-            draft: FloorDesk {
-                id: Some(desk.id),
-                zone,
-                label: desk.label.clone(),
-                at: desk.at,
-                rotation_degrees: desk.rotation_degrees,
-                features: desk.features.iter().cloned().collect(),
-                spec: DeskSpec::default(),
-                active: desk.active,
-            },
+            draft: desk.to_draft().in_zone(zone),
             stored: Some(desk),
             has_position: true,
             row: None,

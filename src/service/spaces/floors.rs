@@ -282,7 +282,7 @@ fn keep_left_out(floor: &mut FloorDraft, desks: &[Desk], rules: &BTreeMap<ZoneId
     }
     for desk in &mut floor.desks {
         let old = desks.iter().find(|old| Some(old.id) == desk.id);
-        desk.spec = desk.spec.changes_to(old);
+        desk.spec.retain_changes(old);
     }
 }
 

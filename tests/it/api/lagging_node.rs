@@ -518,16 +518,7 @@ async fn made_in_between(hall: &str, label: &str) {
 
     let halls = behind.leader_sees(|store| query::halls(store, space.id));
     let main = halls.first().expect("the hall is there");
-    let desk = DeskDraft {
-        id: None,
-        zone: None,
-        label: label.parse().expect("a label"),
-        at: Point { x: 5, y: 5 },
-        rotation_degrees: 0,
-        features: std::collections::BTreeSet::new(),
-        spec: Default::default(),
-        active: true,
-    };
+    let desk = DeskDraft::new(label.parse().expect("a label"), Point { x: 5, y: 5 });
     *behind.overtaking.lock() = vec![Command::PutDesks {
         hall: main.id,
         desks: vec![desk],

@@ -32,16 +32,7 @@ async fn exported(app: &Fixture) -> Value {
 /// Stores a hall exactly as spelled, as the first release did.
 async fn store_hall(app: &Fixture, name: &str, labels: &[&str]) {
     let space = app.look(|store| query::space_id(store, "nevsky"));
-    let desk = |label: &&str| FloorDesk {
-        id: None,
-        zone: None,
-        label: label.parse().expect("a label"),
-        at: Point { x: 5, y: 5 },
-        rotation_degrees: 0,
-        spec: Default::default(),
-        features: [].into(),
-        active: true,
-    };
+    let desk = |label: &&str| FloorDesk::new(label.parse().expect("a label"), Point { x: 5, y: 5 });
     let hall = HallDraft {
         name: name.parse().expect("a name"),
         plan: Plan {

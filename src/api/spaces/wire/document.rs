@@ -3,19 +3,18 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    spaces::layout::{DEFAULT_SLOT_MINUTES, Point, SpaceDetails},
-    text::{Amenity, Label, Name},
+    spaces::layout::{DEFAULT_SLOT_MINUTES, SpaceDetails},
+    text::Name,
 };
 use mesto_service::{
     Failure,
     spaces::layout::{DeskPlan, HallPlan, Setting, SpacePlan, ZonePlan},
-    text,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{
-    desk_kind::{SizeBody, parse_spec},
+    desk::DeskDocument,
     hours::{HoursBody, parse_hours},
     people::VisibilityBody,
     plan::PlanBody,
@@ -104,57 +103,6 @@ pub struct ZoneDocument {
     /// The rules that it has instead of its space's; one that is left out is the space's.
     #[serde(default)]
     pub rules: ZoneRulesBody,
-}
-
-/// A desk, as an administrator writes it.
-#[derive(Debug, Deserialize, Serialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct DeskDocument {
-    /// Unique in its hall.
-    #[schema(example = "A-12", min_length = 1, max_length = 24)]
-    pub label: String,
-    /// The x coordinate of the desk's centre on the plan.
-    pub x: u16,
-    /// The y coordinate of the desk's centre on the plan.
-    pub y: u16,
-    /// Degrees clockwise.
-    #[serde(default)]
-    #[schema(maximum = 359, default = 0)]
-    pub rotation: u16,
-    /// The name of its zone, if it has one.
-    #[serde(default)]
-    pub zone: Option<String>,
-    /// Its amenities, in any script. A name of Latin letters and digits becomes a slug: `Standing desk` is `standing-desk`.
-    #[serde(default)]
-    pub features: Vec<String>,
-    /// `desk`, `room` or `parking`. If it is left out, the kind stays as it is, and a new desk is a `desk`.
-    #[serde(
-        default,
-        deserialize_with = "given",
-        skip_serializing_if = "Option::is_none"
-    )]
-    #[schema(value_type = String, required = false, pattern = "^(desk|room|parking)$")]
-    pub kind: Option<String>,
-    /// How many people it is for. If it is left out, it stays as it is; `null` removes it.
-    #[serde(
-        default,
-        deserialize_with = "given",
-        skip_serializing_if = "Option::is_none"
-    )]
-    #[schema(value_type = Option<u16>, minimum = 1, maximum = 1000)]
-    pub capacity: Option<Option<u16>>,
-    /// Its size on the plan. If it is left out, it stays as it is; `null` is the usual size of its kind.
-    #[serde(
-        default,
-        deserialize_with = "given",
-        skip_serializing_if = "Option::is_none"
-    )]
-    #[schema(value_type = Option<SizeBody>)]
-    pub size: Option<Option<SizeBody>>,
-    /// Whether it can be booked.
-    #[serde(default = "yes")]
-    #[schema(default = true)]
-    pub active: bool,
 }
 
 impl SpaceDocument {
@@ -310,53 +258,6 @@ impl HallDocument {
         }
         Some(hall)
     }
-}
-
-impl DeskDocument {
-    fn parse(&self, fields: &mut Fields, at: &str, zones: &[ZonePlan]) -> Option<DeskPlan> {
-        let label = fields.name::<Label>(&format!("{at}/label"), &self.label);
-        let zone = match &self.zone {
-            None => Some(None),
-            Some(name) => {
-                let names = zones.iter().map(|zone| (zone.name.as_str(), &zone.name));
-                let zone = match text::named(name.trim(), names)[..] {
-                    [zone] => Some(zone.clone()),
-                    _ => None,
-                };
-                if zone.is_none() {
-                    fields.refuse(
-                        &format!("{at}/zone"),
-                        "unknown_zone",
-                        "the hall has no zone of exactly this name",
-                    );
-                }
-                zone.map(Some)
-            }
-        };
-        let spec = parse_spec(fields, at, self.kind.as_deref(), self.capacity, self.size);
-        let features: Option<BTreeSet<Amenity>> = self
-            .features
-            .iter()
-            .enumerate()
-            .map(|(number, feature)| fields.amenity(&format!("{at}/features/{number}"), feature))
-            .collect();
-        Some(DeskPlan {
-            label: label?,
-            at: Point {
-                x: self.x,
-                y: self.y,
-            },
-            rotation_degrees: self.rotation,
-            zone: zone?,
-            features: features?,
-            spec: spec?,
-            active: self.active,
-        })
-    }
-}
-
-pub(super) fn yes() -> bool {
-    true
 }
 
 #[cfg(test)]

@@ -12,8 +12,8 @@ use serde_json::Value;
 use toml::de::{DeTable, DeValue};
 
 use super::{
-    ClosureBody, DeskDocument, HallDocument, PlanBody, RulesBody, SizeBody, SpaceDocument,
-    ZoneDocument, ZoneRulesBody, hours::show_hours,
+    ClosureBody, DeskDocument, HallDocument, PlanBody, RulesBody, SpaceDocument, ZoneDocument,
+    ZoneRulesBody, hours::show_hours,
 };
 
 /// The TOML value that replaces JSON's `null` in a zone's rules.
@@ -54,22 +54,7 @@ impl HallDocument {
                 .get(&zone.id)
                 .map_or_else(ZoneRulesBody::default, ZoneRulesBody::show),
         };
-        let desk = |desk: &Desk| DeskDocument {
-            label: desk.label.to_string(),
-            x: desk.at.x,
-            y: desk.at.y,
-            rotation: desk.rotation_degrees,
-            zone: hall
-                .zones
-                .iter()
-                .find(|zone| Some(zone.id) == desk.zone)
-                .map(|zone| zone.name.to_string()),
-            features: desk.features.iter().map(ToString::to_string).collect(),
-            kind: desk.kind.0.map(|kind| kind.name().to_owned()),
-            capacity: desk.capacity.0.map(Some),
-            size: desk.size.0.map(SizeBody::show).map(Some),
-            active: desk.active,
-        };
+        let desk = |desk| DeskDocument::show(hall, desk);
         Self {
             name: hall.name.to_string(),
             plan: PlanBody::show(&hall.plan),

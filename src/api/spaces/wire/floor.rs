@@ -2,15 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::{
-    spaces::layout::{FloorDesk, FloorDraft, HallDraft, MAX_ZONES, Point, ZoneDraft},
-    text::Amenity,
-};
-use mesto_service::{Failure, text};
+use mesto_booking::spaces::layout::{FloorDesk, FloorDraft, HallDraft, MAX_ZONES, ZoneDraft};
+use mesto_service::Failure;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::{PlanBody, SizeBody, ZoneRulesBody, desk_kind::parse_spec, rules::given};
+use super::{FloorDeskDocument, PlanBody, ZoneRulesBody};
 use crate::wire::Fields;
 
 /// A hall with its zones and desks.
@@ -46,48 +43,6 @@ pub struct FloorZoneDocument {
     /// The rules that it has instead of its space's; one that is left out is the space's.
     #[serde(default)]
     pub rules: ZoneRulesBody,
-}
-
-/// A desk of a floor.
-#[derive(Debug, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct FloorDeskDocument {
-    /// The desk to change; left out for a new one.
-    #[serde(default)]
-    pub id: Option<String>,
-    /// Unique in its hall.
-    #[schema(example = "A-12", min_length = 1, max_length = 24)]
-    pub label: String,
-    /// The x coordinate of the desk's centre on the plan.
-    pub x: u16,
-    /// The y coordinate of the desk's centre on the plan.
-    pub y: u16,
-    /// Degrees clockwise.
-    #[serde(default)]
-    #[schema(maximum = 359, default = 0)]
-    pub rotation: u16,
-    /// Its zone, if it has one: the id of one of this document's zones, or the name, which a new zone has only.
-    #[serde(default)]
-    pub zone: Option<String>,
-    /// Its amenities, in any script. A name of Latin letters and digits becomes a slug: `Standing desk` is `standing-desk`.
-    #[serde(default)]
-    pub features: Vec<String>,
-    /// `desk`, `room` or `parking`. If it is left out, the kind stays as it is, and a new desk is a `desk`.
-    #[serde(default, deserialize_with = "given")]
-    #[schema(value_type = String, required = false, pattern = "^(desk|room|parking)$")]
-    pub kind: Option<String>,
-    /// How many people it is for. If it is left out, it stays as it is; `null` removes it.
-    #[serde(default, deserialize_with = "given")]
-    #[schema(value_type = Option<u16>, minimum = 1, maximum = 1000)]
-    pub capacity: Option<Option<u16>>,
-    /// Its size on the plan. If it is left out, it stays as it is; `null` is the usual size of its kind.
-    #[serde(default, deserialize_with = "given")]
-    #[schema(value_type = Option<SizeBody>)]
-    pub size: Option<Option<SizeBody>>,
-    /// Whether it can be booked.
-    #[serde(default = "super::document::yes")]
-    #[schema(default = true)]
-    pub active: bool,
 }
 
 impl FloorDocument {
@@ -163,60 +118,6 @@ impl FloorZoneDocument {
             name: name?,
             kind: kind?,
             rules: rules?,
-        })
-    }
-}
-
-impl FloorDeskDocument {
-    fn parse(
-        &self,
-        fields: &mut Fields,
-        at: &str,
-        zones: &[FloorZoneDocument],
-    ) -> Option<FloorDesk> {
-        let id = match &self.id {
-            Some(text) => fields.parse(&format!("{at}/id"), text).map(Some),
-            None => Some(None),
-        };
-        let label = fields.name(&format!("{at}/label"), &self.label);
-        let zone = match self.zone.as_deref().map(str::trim) {
-            None => Some(None),
-            Some(name) => {
-                let names = zones.iter().map(|zone| zone.name.trim()).zip(0..);
-                let by_id = zones
-                    .iter()
-                    .position(|zone| zone.id.as_deref() == Some(name));
-                let number = by_id.or_else(|| match text::named(name, names)[..] {
-                    [number] => Some(number),
-                    _ => None,
-                });
-                let number = number.and_then(|number| u8::try_from(number).ok());
-                if number.is_none() {
-                    let why = "the hall has no zone of exactly this name or id";
-                    fields.refuse(&format!("{at}/zone"), "unknown_zone", why);
-                }
-                number.map(Some)
-            }
-        };
-        let spec = parse_spec(fields, at, self.kind.as_deref(), self.capacity, self.size);
-        let features: Option<BTreeSet<Amenity>> = self
-            .features
-            .iter()
-            .enumerate()
-            .map(|(number, feature)| fields.amenity(&format!("{at}/features/{number}"), feature))
-            .collect();
-        Some(FloorDesk {
-            id: id?,
-            zone: zone?,
-            label: label?,
-            at: Point {
-                x: self.x,
-                y: self.y,
-            },
-            rotation_degrees: self.rotation,
-            features: features?,
-            spec: spec?,
-            active: self.active,
         })
     }
 }

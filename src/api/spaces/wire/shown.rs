@@ -1,4 +1,4 @@
-//! Response bodies of spaces, halls, zones and desks.
+//! Response bodies of spaces, halls and zones.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{
-    desk_kind::SizeBody,
+    desk::DeskBody,
     hours::{HoursBody, show_hours},
     people::VisibilityBody,
     plan::PlanBody,
@@ -101,44 +101,6 @@ pub struct ZoneBody {
     pub rules: ZoneRulesBody,
 }
 
-/// A desk.
-#[derive(Debug, Serialize, ToSchema)]
-pub struct DeskBody {
-    /// Its id.
-    pub id: String,
-    /// Its label.
-    pub label: String,
-    /// The x coordinate of the desk's centre on the plan.
-    pub x: u16,
-    /// The y coordinate of the desk's centre on the plan.
-    pub y: u16,
-    /// Degrees clockwise.
-    pub rotation: u16,
-    /// The id of its zone, if it has one.
-    pub zone: Option<String>,
-    /// Its amenities.
-    pub features: Vec<String>,
-    /// `desk`, `room` or `parking`.
-    #[schema(example = "desk")]
-    pub kind: String,
-    /// How many people it is for, if that is set.
-    pub capacity: Option<u16>,
-    /// Its size on the plan, if that is not the usual one of its kind.
-    pub size: Option<SizeBody>,
-    /// Whether it can be booked.
-    pub active: bool,
-    /// Present and `true` if it is archived; only administrators see such a desk.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[schema(required = false)]
-    pub archived: bool,
-    /// The id of the member to whom it is assigned, or `null`. Only under `/admin/desks`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    pub assigned_to: Option<Option<String>>,
-    /// Counts its changes.
-    pub version: u32,
-}
-
 impl SpaceSummary {
     #[must_use]
     pub fn show(space: &Space) -> Self {
@@ -203,37 +165,6 @@ impl HallBody {
             desks: desks.iter().map(DeskBody::show).collect(),
             version: hall.version,
             archived: hall.is_archived(),
-        }
-    }
-}
-
-impl DeskBody {
-    /// The desk with its owner.
-    #[must_use]
-    pub fn for_admin(desk: &Desk) -> Self {
-        Self {
-            assigned_to: Some(desk.owner().map(|owner| owner.to_string())),
-            ..Self::show(desk)
-        }
-    }
-
-    #[must_use]
-    pub fn show(desk: &Desk) -> Self {
-        Self {
-            id: desk.id.to_string(),
-            label: desk.label.to_string(),
-            x: desk.at.x,
-            y: desk.at.y,
-            rotation: desk.rotation_degrees,
-            zone: desk.zone.map(|zone| zone.to_string()),
-            features: desk.features.iter().map(ToString::to_string).collect(),
-            kind: desk.kind().name().to_owned(),
-            capacity: desk.capacity.0,
-            size: desk.size.0.map(SizeBody::show),
-            active: desk.active,
-            archived: desk.is_archived(),
-            assigned_to: None,
-            version: desk.version,
         }
     }
 }

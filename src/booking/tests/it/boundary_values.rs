@@ -133,16 +133,7 @@ fn quiet(id: Option<ZoneId>) -> ZoneDraft {
 }
 
 fn floor_desk(label: &str) -> FloorDesk {
-    FloorDesk {
-        id: None,
-        zone: None,
-        label: label.parse().unwrap(),
-        at: Point { x: 0, y: 0 },
-        rotation_degrees: 0,
-        features: BTreeSet::new(),
-        spec: Default::default(),
-        active: true,
-    }
+    FloorDesk::new(label.parse().unwrap(), Point { x: 0, y: 0 })
 }
 
 #[test]

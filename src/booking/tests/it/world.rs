@@ -14,7 +14,6 @@ use mesto_booking::{
         layout::{DeskDraft, HallDraft, Plan, Point, Rules, Space, SpaceDetails},
     },
 };
-use std::collections::BTreeSet;
 
 /// Day 1 of every scenario, in days since 1970: Monday, 7 October 2024.
 pub(crate) const DAY_ONE: u64 = 20_003;
@@ -278,13 +277,7 @@ pub(crate) fn hall_draft(name: &str) -> HallDraft {
 
 pub(crate) fn desk_draft(label: &str, zone: Option<ZoneId>, at: Point) -> DeskDraft {
     DeskDraft {
-        id: None,
         zone,
-        label: label.parse().unwrap(),
-        at,
-        rotation_degrees: 0,
-        spec: Default::default(),
-        features: BTreeSet::new(),
-        active: true,
+        ..DeskDraft::new(label.parse().unwrap(), at)
     }
 }

@@ -10,8 +10,8 @@ use mesto_booking::{
     spaces::{
         desk_kind::{MAX_CAPACITY, MIN_DESK_SIDE},
         layout::{
-            Desk, DeskKind, DeskSpec, FloorDesk, FloorDraft, HallDraft, MAX_FEATURES,
-            MAX_PLAN_SIDE, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, Point, Size, ZoneDraft, ZoneRules,
+            Desk, DeskKind, FloorDesk, FloorDraft, HallDraft, MAX_FEATURES, MAX_PLAN_SIDE,
+            MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, Point, Size, ZoneDraft, ZoneRules,
         },
     },
 };
@@ -198,20 +198,18 @@ fn parse_desk(form: &Form, floor: &Floor, old: Option<&Desk>) -> Result<FloorDes
     let Some(label) = label.filter(|_| wrong.is_empty()) else {
         return Err(Failure::Fields(wrong));
     };
-    Ok(FloorDesk {
+    let mut desk = FloorDesk {
         id: old.map(|desk| desk.id),
         zone: zone.flatten(),
-        label,
-        at,
         rotation_degrees: rotation.unwrap_or(0),
         features,
-        spec: DeskSpec {
-            kind: Added(kind),
-            capacity: Added(Some(capacity)),
-            size: Added(Some(size)),
-        },
         active: old.is_none_or(|desk| desk.active),
-    })
+        ..FloorDesk::new(label, at)
+    };
+    desk.spec.kind = Added(kind);
+    desk.spec.capacity = Added(Some(capacity));
+    desk.spec.size = Added(Some(size));
+    Ok(desk)
 }
 
 async fn desk_page(

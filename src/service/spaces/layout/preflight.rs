@@ -11,7 +11,10 @@ use mesto_booking::{
     spaces::layout::{Desk, Hall, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, ZoneRules},
 };
 
-use super::{DeskPlan, HallPlan, WholeSpace, put::is_as_drafted};
+use super::{
+    DeskPlan, HallPlan, WholeSpace,
+    put::{desk_draft, is_as_drafted},
+};
 use crate::{Failure, spaces::names::resolve_halls};
 
 /// The failure of a hall that does not fit into a command.
@@ -119,10 +122,8 @@ fn hall_fits(
 fn desks_fit(plan: &HallPlan, stored: &[Desk]) -> bool {
     let draft = |desk: &DeskPlan| {
         let old = stored.iter().find(|stored| stored.label == desk.label);
-        desk.draft(
-            old,
-            desk.zone.as_ref().map(|_| ZoneId::from_number(u64::MAX)),
-        )
+        let zone = desk.zone.as_ref().map(|_| ZoneId::from_number(u64::MAX));
+        desk_draft(desk, old, zone)
     };
     plan.desks.chunks(MAX_DESKS_PER_COMMAND).all(|page| {
         let command = Command::PutDesks {

@@ -19,10 +19,10 @@ use mesto_booking::{
     query,
     reply::Invalid,
     spaces::layout::{
-        Desk, DeskDraft, DeskSpec, Hall, HallDraft, Plan, Point, SpaceDetails, Zone, ZoneDraft,
-        ZoneRules, digest_of_names,
+        Desk, DeskDraft, Hall, HallDraft, Plan, SpaceDetails, Zone, ZoneDraft, ZoneRules,
+        digest_of_names,
     },
-    text::{Amenity, Label, Name, Slug},
+    text::{Label, Name, Slug},
 };
 
 use super::{WholeSpace, preflight, whole, whole_with_archived};
@@ -82,22 +82,8 @@ pub struct ZonePlan {
     pub rules: ZoneRules,
 }
 
-/// A desk as it should be.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DeskPlan {
-    /// Unique in the hall.
-    pub label: Label,
-    /// The position of the desk's centre on the hall's plan.
-    pub at: Point,
-    /// Degrees clockwise.
-    pub rotation_degrees: u16,
-    /// The name of its zone.
-    pub zone: Option<Name>,
-    pub features: BTreeSet<Amenity>,
-    pub spec: DeskSpec,
-    /// Whether it can be booked.
-    pub active: bool,
-}
+/// A desk as it should be. It has no id, because it is matched by its label; its zone is matched by name.
+pub type DeskPlan = DeskDraft<Name>;
 
 impl SpacePlan {
     /// Returns the space's new details, filling omitted settings from the present ones.
@@ -128,7 +114,7 @@ impl HallPlan {
         self.draft(None, |_| ZoneRules::default()).validate()?;
         self.desks
             .iter()
-            .try_for_each(|desk| desk.draft(None, None).validate(&self.plan))
+            .try_for_each(|desk| desk.validate(&self.plan))
     }
 
     /// Builds the draft to propose from the existing hall. Zones that the plan omits stay, with their rules.
@@ -177,19 +163,12 @@ impl HallPlan {
     }
 }
 
-impl DeskPlan {
-    pub(super) fn draft(&self, desk: Option<&Desk>, zone: Option<ZoneId>) -> DeskDraft {
-        DeskDraft {
-            id: desk.map(|desk| desk.id),
-            zone,
-            label: self.label.clone(),
-            at: self.at,
-            rotation_degrees: self.rotation_degrees,
-            features: self.features.clone(),
-            spec: self.spec.changes_to(desk),
-            active: self.active,
-        }
-    }
+/// Builds the draft to propose from the existing desk.
+pub(super) fn desk_draft(plan: &DeskPlan, old: Option<&Desk>, zone: Option<ZoneId>) -> DeskDraft {
+    let mut draft = plan.clone().in_zone(zone);
+    draft.id = old.map(|old| old.id);
+    draft.spec.retain_changes(old);
+    draft
 }
 
 impl Service {
@@ -428,7 +407,7 @@ impl<'a> Work<'a> {
                     ),
                 };
                 let existing = present.iter().find(|present| present.label == desk.label);
-                let draft = desk.draft(existing, zone);
+                let draft = desk_draft(desk, existing, zone);
                 if !existing.is_some_and(|existing| existing.is_as_drafted(&draft)) {
                     desks.push(draft);
                 }

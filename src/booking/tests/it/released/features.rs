@@ -22,7 +22,7 @@ use mesto_booking::{
     rotation::{Rewrapped, RotationCommand},
     secret::{KeySecret, TokenHash},
     spaces::{
-        desk_kind::{DeskKind, DeskSpec},
+        desk_kind::DeskKind,
         layout::Point,
         removal::{Progress, Removal, Target},
     },
@@ -178,10 +178,7 @@ fn rooms() -> World {
     let (mut world, desks, anna) = office(None);
     let draft = |(label, kind): (&str, DeskKind)| {
         let mut draft = desk_draft(label, None, Point { x: 100, y: 100 });
-        draft.spec = DeskSpec {
-            kind: kind.stored(),
-            ..DeskSpec::default()
-        };
+        draft.spec.kind = kind.stored();
         draft
     };
     let kinds = [

@@ -118,18 +118,12 @@ impl Story {
                 (text, Some(at.map_or(99, |at| u8::try_from(at).unwrap())))
             });
             let (old, label) = text.split_once('>').unwrap_or((text, text));
+            let x = number * 10;
             FloorDesk {
                 id: self.desks.get(old).copied(),
                 zone,
-                label: label.parse().unwrap(),
-                at: Point {
-                    x: number * 10,
-                    y: 0,
-                },
-                rotation_degrees: 0,
-                spec: Default::default(),
-                features: BTreeSet::new(),
                 active,
+                ..FloorDesk::new(label.parse().unwrap(), Point { x, y: 0 })
             }
         };
         FloorDraft {

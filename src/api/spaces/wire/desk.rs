@@ -1,0 +1,291 @@
+//! A desk's attributes in requests and responses.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::{
+    format::Added,
+    spaces::layout::{Desk, DeskDraft, DeskSpec, FloorDesk, Hall, Point, Size},
+    text::Amenity,
+};
+use mesto_service::{
+    spaces::layout::{DeskPlan, ZonePlan},
+    text,
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{FloorZoneDocument, given};
+use crate::wire::Fields;
+
+/// Declares a request body with a desk's attributes. The bodies differ only in whether they have an `id`, and in what `zone` means.
+///
+/// serde's `flatten` cannot share the fields: it does not work with `deny_unknown_fields`, and its errors have no path.
+macro_rules! desk_document {
+    ($(#[$doc:meta])* $name:ident, $(id: $id_doc:literal,)? zone: $zone_doc:literal,) => {
+        $(#[$doc])*
+        #[derive(Debug, Deserialize, Serialize, ToSchema)]
+        #[serde(deny_unknown_fields)]
+        pub struct $name {
+            $(
+                #[doc = $id_doc]
+                #[serde(default)]
+                pub id: Option<String>,
+            )?
+            /// Unique in its hall.
+            #[schema(example = "A-12", min_length = 1, max_length = 24)]
+            pub label: String,
+            /// The x coordinate of the desk's centre on the plan.
+            pub x: u16,
+            /// The y coordinate of the desk's centre on the plan.
+            pub y: u16,
+            /// Degrees clockwise.
+            #[serde(default)]
+            #[schema(maximum = 359, default = 0)]
+            pub rotation: u16,
+            #[doc = $zone_doc]
+            #[serde(default)]
+            pub zone: Option<String>,
+            /// Its amenities, in any script. A name of Latin letters and digits becomes a slug: `Standing desk` is `standing-desk`.
+            #[serde(default)]
+            pub features: Vec<String>,
+            /// `desk`, `room` or `parking`. If it is left out, the kind stays as it is, and a new desk is a `desk`.
+            #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+            #[schema(value_type = String, required = false, pattern = "^(desk|room|parking)$")]
+            pub kind: Option<String>,
+            /// How many people it is for. If it is left out, it stays as it is; `null` removes it.
+            #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+            #[schema(value_type = Option<u16>, minimum = 1, maximum = 1000)]
+            pub capacity: Option<Option<u16>>,
+            /// Its size on the plan. If it is left out, it stays as it is; `null` is the usual size of its kind.
+            #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+            #[schema(value_type = Option<SizeBody>)]
+            pub size: Option<Option<SizeBody>>,
+            /// Whether it can be booked.
+            #[serde(default = "yes")]
+            #[schema(default = true)]
+            pub active: bool,
+        }
+
+        impl $name {
+            /// Parses the desk at the pointer `at`, except its id. `find_zone` returns the zone that a text means, or why there is none.
+            fn draft<Z>(
+                &self,
+                fields: &mut Fields,
+                at: &str,
+                find_zone: impl FnOnce(&str) -> Result<Z, &'static str>,
+            ) -> Option<DeskDraft<Z>> {
+                let label = fields.name(&format!("{at}/label"), &self.label);
+                let zone = self.zone.as_deref().map(str::trim).map(find_zone).transpose();
+                if let Err(why) = zone {
+                    fields.refuse(&format!("{at}/zone"), "unknown_zone", why);
+                }
+                let spec = self.spec(fields, at);
+                let features = parse_features(fields, at, &self.features);
+                Some(DeskDraft {
+                    id: None,
+                    zone: zone.ok()?,
+                    label: label?,
+                    at: Point { x: self.x, y: self.y },
+                    rotation_degrees: self.rotation,
+                    features: features?,
+                    spec: spec?,
+                    active: self.active,
+                })
+            }
+
+            fn spec(&self, fields: &mut Fields, at: &str) -> Option<DeskSpec> {
+                let kind = match &self.kind {
+                    Some(kind) => Some(fields.parse(&format!("{at}/kind"), kind)?),
+                    None => None,
+                };
+                let spec = DeskSpec {
+                    kind: Added(kind),
+                    capacity: Added(self.capacity),
+                    size: Added(self.size.map(|size| size.map(SizeBody::parse))),
+                };
+                if let Err(invalid) = spec.validate() {
+                    let pointer = format!("{at}/{}", invalid.field());
+                    fields.refuse(&pointer, "out_of_range", invalid);
+                    return None;
+                }
+                Some(spec)
+            }
+        }
+    };
+}
+
+desk_document! {
+    /// A desk, as an administrator writes it.
+    DeskDocument,
+    zone: "The name of its zone, if it has one.",
+}
+
+desk_document! {
+    /// A desk of a floor.
+    FloorDeskDocument,
+    id: "The desk to change; left out for a new one.",
+    zone: "Its zone, if it has one: the id of one of this document's zones, or the name, which a new zone has only.",
+}
+
+fn yes() -> bool {
+    true
+}
+
+fn parse_features(fields: &mut Fields, at: &str, names: &[String]) -> Option<BTreeSet<Amenity>> {
+    names
+        .iter()
+        .enumerate()
+        .map(|(number, name)| fields.amenity(&format!("{at}/features/{number}"), name))
+        .collect()
+}
+
+impl DeskDocument {
+    pub(super) fn parse(
+        &self,
+        fields: &mut Fields,
+        at: &str,
+        zones: &[ZonePlan],
+    ) -> Option<DeskPlan> {
+        self.draft(fields, at, |name| {
+            let names = zones.iter().map(|zone| (zone.name.as_str(), &zone.name));
+            match text::named(name, names)[..] {
+                [zone] => Ok(zone.clone()),
+                _ => Err("the hall has no zone of exactly this name"),
+            }
+        })
+    }
+
+    pub(super) fn show(hall: &Hall, desk: &Desk) -> Self {
+        let zone = hall.zones.iter().find(|zone| Some(zone.id) == desk.zone);
+        Self {
+            label: desk.label.to_string(),
+            x: desk.at.x,
+            y: desk.at.y,
+            rotation: desk.rotation_degrees,
+            zone: zone.map(|zone| zone.name.to_string()),
+            features: desk.features.iter().map(ToString::to_string).collect(),
+            kind: desk.kind.0.map(|kind| kind.name().to_owned()),
+            capacity: desk.capacity.0.map(Some),
+            size: desk.size.0.map(SizeBody::show).map(Some),
+            active: desk.active,
+        }
+    }
+}
+
+impl FloorDeskDocument {
+    pub(super) fn parse(
+        &self,
+        fields: &mut Fields,
+        at: &str,
+        zones: &[FloorZoneDocument],
+    ) -> Option<FloorDesk> {
+        let id = match &self.id {
+            Some(text) => fields.parse(&format!("{at}/id"), text).map(Some),
+            None => Some(None),
+        };
+        let draft = self.draft(fields, at, |name| {
+            let names = zones.iter().map(|zone| zone.name.trim()).zip(0..);
+            let by_id = zones
+                .iter()
+                .position(|zone| zone.id.as_deref() == Some(name));
+            let number = by_id.or_else(|| match text::named(name, names)[..] {
+                [number] => Some(number),
+                _ => None,
+            });
+            let number = number.and_then(|number| u8::try_from(number).ok());
+            number.ok_or("the hall has no zone of exactly this name or id")
+        });
+        Some(FloorDesk { id: id?, ..draft? })
+    }
+}
+
+/// A desk.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct DeskBody {
+    /// Its id.
+    pub id: String,
+    /// Its label.
+    pub label: String,
+    /// The x coordinate of the desk's centre on the plan.
+    pub x: u16,
+    /// The y coordinate of the desk's centre on the plan.
+    pub y: u16,
+    /// Degrees clockwise.
+    pub rotation: u16,
+    /// The id of its zone, if it has one.
+    pub zone: Option<String>,
+    /// Its amenities.
+    pub features: Vec<String>,
+    /// `desk`, `room` or `parking`.
+    #[schema(example = "desk")]
+    pub kind: String,
+    /// How many people it is for, if that is set.
+    pub capacity: Option<u16>,
+    /// Its size on the plan, if that is not the usual one of its kind.
+    pub size: Option<SizeBody>,
+    /// Whether it can be booked.
+    pub active: bool,
+    /// Present and `true` if it is archived; only administrators see such a desk.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    pub archived: bool,
+    /// The id of the member to whom it is assigned, or `null`. Only under `/admin/desks`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub assigned_to: Option<Option<String>>,
+    /// Counts its changes.
+    pub version: u32,
+}
+
+impl DeskBody {
+    /// The desk with its owner.
+    #[must_use]
+    pub fn for_admin(desk: &Desk) -> Self {
+        Self {
+            assigned_to: Some(desk.owner().map(|owner| owner.to_string())),
+            ..Self::show(desk)
+        }
+    }
+
+    #[must_use]
+    pub fn show(desk: &Desk) -> Self {
+        Self {
+            id: desk.id.to_string(),
+            label: desk.label.to_string(),
+            x: desk.at.x,
+            y: desk.at.y,
+            rotation: desk.rotation_degrees,
+            zone: desk.zone.map(|zone| zone.to_string()),
+            features: desk.features.iter().map(ToString::to_string).collect(),
+            kind: desk.kind().name().to_owned(),
+            capacity: desk.capacity.0,
+            size: desk.size.0.map(SizeBody::show),
+            active: desk.active,
+            archived: desk.is_archived(),
+            assigned_to: None,
+            version: desk.version,
+        }
+    }
+}
+
+/// The size of a desk on the plan before it is rotated, in plan units.
+#[derive(Debug, Clone, Copy, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SizeBody {
+    /// From left to right.
+    #[schema(minimum = 10, maximum = 10000)]
+    pub width: u16,
+    /// From top to bottom.
+    #[schema(minimum = 10, maximum = 10000)]
+    pub height: u16,
+}
+
+impl SizeBody {
+    fn parse(Self { width, height }: Self) -> Size {
+        Size { width, height }
+    }
+
+    fn show(Size { width, height }: Size) -> Self {
+        Self { width, height }
+    }
+}

@@ -1,0 +1,222 @@
+//! A desk's attributes: the stored record, the draft that commands carry, and the conversions between the two.
+//!
+//! Other modules build both through these conversions and [`DeskDraft::new`], so a new attribute does not concern them.
+
+use super::{
+    desk_kind::{DeskKind, MAX_CAPACITY, MIN_DESK_SIDE, Size},
+    layout::{MAX_FEATURES, MAX_PLAN_SIDE, Plan, Point, check},
+    removal::Archived,
+};
+use crate::{
+    format::Added,
+    ids::{DeskId, HallId, SpaceId, ZoneId},
+    memberships::assignment::Assignment,
+    reply::Invalid,
+    text::{Amenity, Label},
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// A desk, a room or a parking space, as the state holds it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Desk {
+    pub id: DeskId,
+    pub space: SpaceId,
+    pub hall: HallId,
+    /// In which zone, if any.
+    pub zone: Option<ZoneId>,
+    /// The desk's label, unique in its hall.
+    pub label: Label,
+    /// The position of the desk's centre on the hall's plan.
+    pub at: Point,
+    /// Degrees clockwise, 0 to 359.
+    pub rotation_degrees: u16,
+    /// The desk's amenities (`monitor`, `standing`, `window`), sorted and without duplicates.
+    pub features: Vec<Amenity>,
+    /// See [`Desk::kind()`].
+    pub kind: Added<7, DeskKind>,
+    /// How many people it is for.
+    pub capacity: Added<7, u16>,
+    /// Its size on the plan, if that is not the usual one of its kind.
+    pub size: Added<7, Size>,
+    /// Whether it can be booked.
+    pub active: bool,
+    /// Counts changes of this record, from 1.
+    pub version: u32,
+    pub archived: Added<7, Archived>,
+    /// Set if the desk is assigned to a member.
+    pub assignment: Added<7, Assignment>,
+}
+
+/// The attributes of a desk that an admin sets. `Z` is the type that identifies its zone.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DeskDraft<Z = ZoneId> {
+    /// The desk to change; `None` makes one.
+    pub id: Option<DeskId>,
+    /// In which zone of the hall, if any.
+    pub zone: Option<Z>,
+    /// Unique in the hall.
+    pub label: Label,
+    /// The position of the desk's centre on the hall's plan.
+    pub at: Point,
+    /// Degrees clockwise, 0 to 359.
+    pub rotation_degrees: u16,
+    /// The desk's amenities; at most [`MAX_FEATURES`].
+    pub features: BTreeSet<Amenity>,
+    pub spec: DeskSpec,
+    /// Whether it can be booked.
+    pub active: bool,
+}
+
+/// A desk of a floor. Its zone may be new and have no id yet, so it is a position among the floor's zones, counted from 0.
+pub type FloorDesk = DeskDraft<u8>;
+
+/// Changes of a desk's optional attributes. A field that is `None` stays as it is, so a client that does not know these fields
+/// cannot erase them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DeskSpec {
+    pub kind: Added<7, DeskKind>,
+    /// `Some(None)` removes the capacity.
+    pub capacity: Added<7, Option<u16>>,
+    /// `Some(None)` restores the usual size of the kind.
+    pub size: Added<7, Option<Size>>,
+}
+
+impl Desk {
+    /// The record that a draft makes of the desk `old`, or of a new one.
+    #[must_use]
+    pub fn from_draft(
+        id: DeskId,
+        (space, hall): (SpaceId, HallId),
+        draft: DeskDraft,
+        old: Option<&Desk>,
+    ) -> Desk {
+        // No `..`, so that a new field must be stored too.
+        let DeskSpec {
+            kind,
+            capacity,
+            size,
+        } = draft.spec;
+        let kind = kind.0.or(old.map(Desk::kind)).unwrap_or_default();
+        Desk {
+            id,
+            space,
+            hall,
+            zone: draft.zone,
+            label: draft.label,
+            at: draft.at,
+            rotation_degrees: draft.rotation_degrees,
+            features: draft.features.into_iter().collect(),
+            kind: kind.stored(),
+            capacity: Added(capacity.0.unwrap_or_else(|| old?.capacity.0)),
+            size: Added(size.0.unwrap_or_else(|| old?.size.0)),
+            active: draft.active,
+            version: old.map_or(0, |old| old.version) + 1,
+            archived: Added(None),
+            assignment: Added(old.and_then(|old| old.assignment.0.clone())),
+        }
+    }
+
+    /// A draft that leaves the desk as it is.
+    #[must_use]
+    pub fn to_draft(&self) -> DeskDraft {
+        DeskDraft {
+            id: Some(self.id),
+            zone: self.zone,
+            label: self.label.clone(),
+            at: self.at,
+            rotation_degrees: self.rotation_degrees,
+            features: self.features.iter().cloned().collect(),
+            spec: DeskSpec::default(),
+            active: self.active,
+        }
+    }
+
+    /// Whether putting the draft would change nothing but the version.
+    #[must_use]
+    pub fn is_as_drafted(&self, draft: &DeskDraft) -> bool {
+        let mut put = Desk::from_draft(self.id, (self.space, self.hall), draft.clone(), Some(self));
+        put.version = self.version;
+        put == *self
+    }
+
+    #[must_use]
+    pub fn kind(&self) -> DeskKind {
+        self.kind.0.unwrap_or_default()
+    }
+
+    #[must_use]
+    pub fn is_archived(&self) -> bool {
+        self.archived.0.is_some()
+    }
+}
+
+impl<Z> DeskDraft<Z> {
+    /// A new, active desk in no zone.
+    #[must_use]
+    pub fn new(label: Label, at: Point) -> Self {
+        DeskDraft {
+            id: None,
+            zone: None,
+            label,
+            at,
+            rotation_degrees: 0,
+            features: BTreeSet::new(),
+            spec: DeskSpec::default(),
+            active: true,
+        }
+    }
+
+    /// The same draft with another zone, which may be identified by another type.
+    #[must_use]
+    pub fn in_zone<T>(self, zone: Option<T>) -> DeskDraft<T> {
+        DeskDraft {
+            id: self.id,
+            zone,
+            label: self.label,
+            at: self.at,
+            rotation_degrees: self.rotation_degrees,
+            features: self.features,
+            spec: self.spec,
+            active: self.active,
+        }
+    }
+
+    pub fn validate(&self, plan: &Plan) -> Result<(), Invalid> {
+        check(plan.holds(self.at), Invalid::DeskPosition)?;
+        check(self.rotation_degrees < 360, Invalid::DeskRotation)?;
+        check(self.features.len() <= MAX_FEATURES, Invalid::DeskFeatures)?;
+        self.spec.validate()
+    }
+}
+
+impl DeskSpec {
+    pub fn validate(&self) -> Result<(), Invalid> {
+        let capacity = self.capacity.0.flatten();
+        if capacity.is_some_and(|people| !(1..=MAX_CAPACITY).contains(&people)) {
+            return Err(Invalid::DeskCapacity);
+        }
+        let fits = |side| (MIN_DESK_SIDE..=MAX_PLAN_SIDE).contains(&side);
+        match self.size.0.flatten() {
+            Some(size) if !(fits(size.width) && fits(size.height)) => Err(Invalid::DeskSize),
+            _ => Ok(()),
+        }
+    }
+
+    /// Drops the fields that would not change the desk `old`, or a new one. Naming the defaults therefore needs no new format.
+    pub fn retain_changes(&mut self, old: Option<&Desk>) {
+        // No `..`, so that a new field must be compared too.
+        let DeskSpec {
+            kind,
+            capacity,
+            size,
+        } = self;
+        drop_if_equal(kind, &old.map(Desk::kind).unwrap_or_default());
+        drop_if_equal(capacity, &old.and_then(|old| old.capacity.0));
+        drop_if_equal(size, &old.and_then(|old| old.size.0));
+    }
+}
+
+fn drop_if_equal<const FORMAT: u32, T: PartialEq>(change: &mut Added<FORMAT, T>, stored: &T) {
+    change.0.take_if(|new| new == stored);
+}
