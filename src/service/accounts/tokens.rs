@@ -6,7 +6,8 @@
 //! SHA-256 is stored.
 //!
 //! The library takes its cryptography as a parameter. The provider here knows HMAC-SHA256 and nothing else, so no other
-//! algorithm can be talked into use. Expiry is compared against the clock that the service was given, not in the library.
+//! algorithm can be talked into use. The library's own provider would also compile older releases of the elliptic curve crates, beside
+//! those of single sign-on. Expiry is compared against the clock that the service was given, not in the library.
 
 use std::{
     fmt,

@@ -1,9 +1,11 @@
 //! iCalendar (RFC 5545) output: the part that bookings need.
 //!
-//! It is written here and not taken from a library, because little is needed: events with times in UTC (so no time-zone
-//! component), no recurrences, nothing that is parsed. The RFC has three requirements: lines end with CR LF, they are folded
-//! before they have more than 75 octets and never within a character, and commas, semicolons, backslashes and line breaks in a
-//! text are escaped. Two third-party parsers check the output: `scripts/messages-from-outside`.
+//! Events have times in UTC and no recurrences. The RFC has three requirements: lines end with CR LF, they are folded before they have
+//! more than 75 octets and never within a character, and commas, semicolons, backslashes and line breaks in a text are escaped. Two
+//! third-party parsers check the output: `scripts/messages-from-outside`.
+//!
+//! The `icalendar` crate, which reads imported calendars, does not write this output: it can fold a line at 76 octets, keeps control
+//! characters, and stamps every component with the system's clock.
 
 use std::fmt::Write as _;
 

@@ -1,4 +1,6 @@
 //! Writing CSV in which text stays text in a spreadsheet, and undoing that protection when such a file is read.
+//!
+//! The `csv` crate, which reads imports, quotes a field only for the file's own separator. A spreadsheet may split at another one.
 
 use std::borrow::Cow;
 
