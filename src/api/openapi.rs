@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::http::Method;
 use mesto_booking::{accounts::token::Scope, ledger::EventKind};
+use mesto_service::imports::file::Kind;
 use serde_json::{Map, Value, json};
 use utoipa::{
     OpenApi,
@@ -212,6 +213,9 @@ fn complete_operation(path: &str, method: &str, operation: &mut Map<String, Valu
             if path.ends_with("/admin/audit") && parameter["name"] == "kind" {
                 parameter["schema"]["enum"] = EventKind::names().collect();
             }
+            if parameter["name"] == "column" {
+                parameter["schema"]["items"]["pattern"] = column_pattern(path).into();
+            }
         }
         parameters.extend(common_parameters(path, &method));
     }
@@ -231,6 +235,14 @@ fn complete_operation(path: &str, method: &str, operation: &mut Map<String, Valu
             complete_response(status, response, has_etag);
         }
     }
+}
+
+/// The pattern of a column's assignment in the import at `path`.
+fn column_pattern(path: &str) -> String {
+    let kind = path.rsplit('/').next().and_then(Kind::from_name);
+    let fields = kind.into_iter().flat_map(Kind::fields);
+    let names: Vec<&str> = fields.map(|field| field.name()).chain(["ignore"]).collect();
+    format!("=({})$", names.join("|"))
 }
 
 fn is_api(path: &str) -> bool {

@@ -86,7 +86,7 @@ def problems_have_their_shape(context, response, case):
 def nothing_inner_is_shown(context, response, case):
     """No answer shows a path, a stack or a name of the code."""
     for word in ("panicked", "src/", ".rs:", "openraft", "sled", "/root/", "stack backtrace"):
-        assert word not in response.text, f"an answer shows {word!r}"
+        assert word.encode() not in response.content, f"an answer shows {word!r}"
 
 
 @schemathesis.check
