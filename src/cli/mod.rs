@@ -81,7 +81,10 @@ static BUILD: LazyLock<String> = LazyLock::new(|| {
                   MESTO_METRICS_TOKEN   the token that /metrics asks for, instead of its file\n  \
                   MESTO_CA_FILE         a private certificate authority, where --ca-file is left out\n  \
                   MESTO_SMTP_PASSWORD   the password for the mail server, instead of the one that the cluster stores\n  \
-                  AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION, AWS_ENDPOINT_URL\n                        \
+                  MESTO_SMTP_OAUTH_CLIENT_SECRET\n                        \
+                  the same for the client secret of XOAUTH2\n  \
+                  AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_REGION, AWS_ENDPOINT_URL,\n  \
+                  AWS_SHARED_CREDENTIALS_FILE, AWS_PROFILE\n                        \
                   for a continuous backup in S3"
 )]
 pub struct CommandLine {
