@@ -212,7 +212,7 @@ fn text(bytes: &[u8]) -> Result<(), String> {
     if let Ok(value) = HeaderValue::from_bytes(bytes) {
         let mut headers = HeaderMap::new();
         headers.insert(header::IF_MATCH, value);
-        drop(extract::if_match(&headers));
+        drop(extract::IfMatch::of(&headers).version());
     }
     let Ok(text) = std::str::from_utf8(bytes) else {
         return Ok(());
