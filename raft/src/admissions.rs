@@ -9,8 +9,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::types::{Members, NodeId, StorageId};
 
-/// The format from which a log may hold a change of the admissions.
-pub const ADMISSIONS_FORMAT: u32 = 7;
 /// How many tokens the record holds. Spent ones make room for new ones.
 const MAX_TOKENS: usize = 32;
 /// How much a token and its node's role add to the record when the token is spent.

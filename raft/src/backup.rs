@@ -10,6 +10,7 @@
 use std::io;
 use std::sync::Arc;
 
+use crate::format::PREDECESSORS_FORMAT;
 use bytes::Bytes;
 use mesto_storage::SnapshotReader;
 use mesto_storage::snapshot;
@@ -22,8 +23,6 @@ use crate::types::ClusterId;
 
 /// The number of bytes read from a backup at a time.
 const PIECE_BYTES: usize = 256 << 10;
-/// The format from which a header may name the cluster's predecessors. Older builds refuse bytes after the provenance.
-const PREDECESSORS_FORMAT: u32 = 8;
 
 /// The origin of a snapshot, stored as the caller's bytes in its header.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -8,6 +8,7 @@ use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 
+use crate::format::COMPRESSION_FORMAT;
 use mesto_storage::{Log, State};
 use parking_lot::RwLock;
 use thiserror::Error;
@@ -39,9 +40,6 @@ pub(crate) struct Identity {
     writing: tokio::sync::Mutex<()>,
     log: Log,
 }
-
-/// The first format in which the state's tables are compressed.
-const COMPRESSION_FORMAT: u32 = 7;
 
 /// Tells the state of the disk's format.
 pub(crate) fn set_state_format(state: &State, format: u32) {

@@ -29,6 +29,7 @@ mod app;
 mod backup;
 mod blocking;
 mod codec;
+mod format;
 #[doc(hidden)]
 pub mod fuzzing;
 mod group_commit;
@@ -52,10 +53,10 @@ mod writers;
 #[cfg(test)]
 mod tests;
 
-pub use admissions::ADMISSIONS_FORMAT;
 pub use app::{App, Clock, Stamp};
 pub use backup::{Backup, BackupInfo};
 pub use blocking::Blocking;
+pub use format::{ADMISSIONS_FORMAT, TLS_FORMAT};
 pub use health::{Problem, ProblemKind, Severity, describe_ms};
 pub use history::{Ancestor, MemberList};
 pub use identity::describe_formats;
@@ -68,7 +69,7 @@ pub use peer::join::{JoinError, JoinToken, Newcomer, Rejoin, Welcome};
 pub use peer::listener::serve_peers;
 pub use peer::messages::ControlError;
 pub use peer::report::Build;
-pub use peer::tls::{SetupError, TLS_FORMAT};
+pub use peer::tls::SetupError;
 pub use peer::transport::{
     HttpTransport, Lane, MAX_FRAME_BYTES, NoAnnouncement, Receive, Transport, TransportError,
     http_client_builder,

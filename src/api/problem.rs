@@ -13,6 +13,7 @@ use axum::{
     http::{HeaderValue, Response, StatusCode, header},
     response::IntoResponse,
 };
+use mesto_booking::format::since;
 use mesto_service::{
     Failure, FieldError,
     replica::{ControlError, ProposeError, ReadError},
@@ -496,7 +497,7 @@ impl From<Failure> for Problem {
                 Code::UpgradePending,
                 format!(
                     "this needs format {format}; an operator finishes the upgrade with `mesto cluster upgrade`{}",
-                    if format == 7 { LONG_TEXT_ADVICE } else { "" }
+                    if format == since::WIDE_TEXT { LONG_TEXT_ADVICE } else { "" }
                 ),
             ),
             Failure::DataKeyMissing(key) => Self::new(

@@ -9,9 +9,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::{data_key::Wrapped, format::Since};
 
-/// The format that has this configuration.
-pub const FORMAT: u32 = 8;
-
 /// The table whose keys administrators may change.
 pub const ADMIN_TABLE: &str = "mail.";
 

@@ -19,8 +19,6 @@ use crate::{
 
 /// The longest wrapped value, in bytes.
 pub const MAX_WRAPPED_BYTES: usize = 4 * 1024;
-/// The format that has wrapped values.
-pub const FORMAT: u32 = 7;
 
 /// A hash that names a data key. It is no secret.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -125,7 +123,7 @@ impl<T: KeyBytes> Wrappable<T> {
     }
 }
 
-/// The encoding of [`Wrappable`] from [`FORMAT`] on.
+/// The encoding of [`Wrappable`] from [`format::since::DATA_KEY`] on.
 #[derive(Serialize, Deserialize)]
 enum Tagged<C, W> {
     Clear(C),
@@ -135,18 +133,20 @@ enum Tagged<C, W> {
 impl<T: Serialize> Serialize for Wrappable<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let tagged = match self {
-            Self::Clear(clear) if !format::has(FORMAT) => return clear.serialize(serializer),
+            Self::Clear(clear) if !format::has(format::since::DATA_KEY) => {
+                return clear.serialize(serializer);
+            }
             Self::Clear(clear) => Tagged::Clear(clear),
             Self::Wrapped(wrapped) => Tagged::Wrapped(wrapped),
         };
-        format::require(FORMAT);
+        format::require(format::since::DATA_KEY);
         tagged.serialize(serializer)
     }
 }
 
 impl<'de, T: Deserialize<'de>> Deserialize<'de> for Wrappable<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        if !format::has(FORMAT) {
+        if !format::has(format::since::DATA_KEY) {
             return T::deserialize(deserializer).map(Self::Clear);
         }
         Ok(match Tagged::deserialize(deserializer)? {

@@ -39,6 +39,28 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 pub const OLDEST: u32 = 6;
 pub const NEWEST: u32 = 8;
 
+/// The formats that features need, for code that asks for an upgrade before it builds a command.
+pub mod since {
+    /// Texts of more than two bytes a character.
+    pub const WIDE_TEXT: u32 = 7;
+    /// Keys that a data key wraps, and their rotation.
+    pub const DATA_KEY: u32 = 7;
+    /// Imports in batches, and accounts without a password.
+    pub const IMPORTS: u32 = 7;
+    pub const IMAGES: u32 = 7;
+    pub const IDENTITY_PROVIDERS: u32 = 7;
+    /// The setting against common passwords.
+    pub const COMMON_PASSWORDS: u32 = 7;
+    pub const RETENTION: u32 = 7;
+    pub const ACME: u32 = 7;
+    /// Read-only members and join tokens.
+    pub const ADMISSIONS: u32 = 7;
+    /// The configuration of mail, backup and webhooks.
+    pub const CLUSTER_CONFIG: u32 = 8;
+    /// The key `cluster.self_repair`, which every build of this format knows.
+    pub const SELF_REPAIR: u32 = 8;
+}
+
 macro_rules! gates {
     ($($(#[$doc:meta])* $name:ident = $since:literal;)*) => {$(
         $(#[$doc])*

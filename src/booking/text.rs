@@ -11,9 +11,6 @@ use std::str::FromStr;
 
 use crate::format;
 
-/// The format from which a text may have more than two bytes a character.
-const WIDE_TEXT_FORMAT: u32 = 7;
-
 /// Why a text was refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TextError {
@@ -79,7 +76,7 @@ macro_rules! text {
         impl Serialize for $name {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
                 if $is_new(&self.0, $max_chars) {
-                    format::require(WIDE_TEXT_FORMAT);
+                    format::require(format::since::WIDE_TEXT);
                 }
                 serializer.serialize_str(&self.0)
             }
@@ -88,7 +85,7 @@ macro_rules! text {
         impl<'de> Deserialize<'de> for $name {
             fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
                 let text: Self = deserializer.deserialize_str(Parser(PhantomData))?;
-                if $is_new(&text.0, $max_chars) && !format::has(WIDE_TEXT_FORMAT) {
+                if $is_new(&text.0, $max_chars) && !format::has(format::since::WIDE_TEXT) {
                     return Err(D::Error::custom(TextError::TooLong { max_chars: $max_chars }));
                 }
                 Ok(text)

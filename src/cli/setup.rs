@@ -14,6 +14,7 @@ use std::time::Duration;
 use anyhow::{Context as _, anyhow, ensure};
 use clap::Args;
 use clap::builder::{PathBufValueParser, TypedValueParser as _};
+use mesto_booking::format::since;
 use mesto_raft::{App as _, JoinToken, Newcomer, StorageId, Welcome};
 use mesto_storage::{DataDir, DataDirOptions};
 
@@ -28,8 +29,6 @@ use crate::node::BookingApp;
 
 /// The first line of the configuration that `mesto init` writes.
 const INIT_HEADING: &str = "# Written by `mesto init`.\n";
-/// The first format whose builds all know `cluster.self_repair`.
-const SELF_REPAIR_FORMAT: u32 = 8;
 
 #[derive(Debug, Args)]
 pub(super) struct MachineArgs {
@@ -293,7 +292,7 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
         "it votes once it has caught up"
     };
     machine.say_next(id, then);
-    if welcome.format < SELF_REPAIR_FORMAT {
+    if welcome.format < since::SELF_REPAIR {
         say(
             "self-repair is off, because older versions refuse its key: after `mesto cluster upgrade`, add `self_repair = true` under `[cluster]`",
         );
@@ -304,7 +303,7 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
 fn write_setup(machine: &MachineArgs, welcome: &Welcome, heading: &str) -> anyhow::Result<()> {
     let setup = Setup::parse(&welcome.setup)?;
     // Until the format rises, a node must be able to go back to an older version.
-    let settings = if welcome.format >= SELF_REPAIR_FORMAT {
+    let settings = if welcome.format >= since::SELF_REPAIR {
         with_self_repair(&setup.settings)?
     } else {
         setup.settings.clone()

@@ -26,7 +26,7 @@ use crate::config::Secret;
 
 // A snapshot request has the same timeout as the consensus layer.
 const _: () = assert!(mesto_service::limits::SNAPSHOT_S == mesto_raft::SNAPSHOT_TIMEOUT.as_secs());
-const _: () = assert!(mesto_service::replica::ADMISSIONS_FORMAT == mesto_raft::ADMISSIONS_FORMAT);
+const _: () = assert!(mesto_booking::format::since::ADMISSIONS == mesto_raft::ADMISSIONS_FORMAT);
 
 /// A replica that is one of many.
 #[derive(Clone)]

@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     accounts::access::AccessCommand,
-    format::Added,
+    format::{Added, since},
     query,
     settings::{DEFAULT_GUEST_RETENTION_DAYS, Language, Registration, RetentionChange, Settings},
 };
@@ -75,7 +75,7 @@ impl Service {
     ) -> Result<Indexed<Settings>, Failure> {
         let refuse_common_passwords = match change.refuse_common_passwords {
             // Before format 7 it is off, and a form that shows every setting must still be saved.
-            Some(false) => match self.require_format(7).await {
+            Some(false) => match self.require_format(since::COMMON_PASSWORDS).await {
                 Err(Failure::UpgradePending(_)) => None,
                 active => active.map(|()| Some(false))?,
             },
@@ -90,7 +90,7 @@ impl Service {
         let retention = if wanted == RetentionChange::default() {
             None
         } else {
-            match self.require_format(7).await {
+            match self.require_format(since::RETENTION).await {
                 Err(Failure::UpgradePending(_)) if is_default => None,
                 active => active.map(|()| Some(wanted))?,
             }

@@ -21,14 +21,12 @@ use parking_lot::Mutex;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use super::{Inner, RETRY_PAUSE, Tuning};
+use crate::format::FAILOVER_FORMAT;
 use crate::peer::client::CallError;
 use crate::peer::messages::Witness;
 use crate::peer::transport::Lane;
 use crate::peer::wire::Kind;
 use crate::types::{LogId, NodeId, StoredLogId, Vote};
-
-/// The first format whose builds know [`Kind::LeaderCheck`].
-const FAILOVER_FORMAT: u32 = 7;
 
 pub(super) struct Failover {
     /// How long a leader must have been silent.

@@ -7,7 +7,7 @@ use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
 
 use super::{Node, SMALL_TIMEOUT};
-use crate::peer::tls::TLS_FORMAT;
+use crate::format::TLS_FORMAT;
 use crate::peer::transport::Lane;
 use crate::peer::wire::Kind;
 use crate::types::NodeId;

@@ -12,8 +12,9 @@ use tokio::sync::MutexGuard;
 
 use super::errors::{CHANGE_UNDER_WAY, refused};
 use super::{Inner, SMALL_TIMEOUT};
-use crate::admissions::{ADMISSIONS_FORMAT, Change, Role};
+use crate::admissions::{Change, Role};
 use crate::codec;
+use crate::format::ADMISSIONS_FORMAT;
 use crate::identity::describe_formats;
 use crate::peer::messages::{ControlAnswer, ControlError, Introduction};
 use crate::peer::report::Build;

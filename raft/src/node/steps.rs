@@ -12,9 +12,9 @@ use openraft::async_runtime::watch::WatchReceiver as _;
 use parking_lot::Mutex;
 
 use super::{Inner, Node};
+use crate::format::TLS_FORMAT;
 use crate::peer::client::CallError;
 use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest, Step, StepRequest};
-use crate::peer::tls::TLS_FORMAT;
 use crate::peer::transport::Lane;
 use crate::peer::wire::{ClusterKey, Kind};
 use crate::types::{Member, NodeId};

@@ -394,7 +394,7 @@ mod tests {
 
     fn raised(secret: &[u8]) -> HttpTransport {
         let transport = transport(secret);
-        transport.set_format(tls::TLS_FORMAT);
+        transport.set_format(crate::TLS_FORMAT);
         transport
     }
 
@@ -423,7 +423,7 @@ mod tests {
             .frames;
         frames.send(b"before").await.expect("it listens");
         assert_eq!(frames.receive().await.expect("open"), Some("before".into()));
-        server.transport.set_format(tls::TLS_FORMAT);
+        server.transport.set_format(crate::TLS_FORMAT);
         // It may be closed already.
         let _ = frames.send(b"after").await;
         assert!(!matches!(frames.receive().await, Ok(Some(_))));

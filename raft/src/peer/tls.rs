@@ -29,8 +29,6 @@ use tokio_rustls::client::TlsStream;
 
 use crate::peer::wire::ClusterKey;
 
-/// The format from which peers speak nothing but TLS.
-pub const TLS_FORMAT: u32 = 7;
 /// The first byte of every TLS connection, with which no HTTP request begins.
 pub(crate) const FIRST_BYTE: u8 = 0x16;
 /// How long TCP may take to connect.

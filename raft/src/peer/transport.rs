@@ -25,8 +25,9 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, ReadBuf};
 use tokio::sync::{oneshot, watch};
 use tokio::time::Instant;
 
+use crate::format::TLS_FORMAT;
 use crate::peer::announcement;
-use crate::peer::tls::{self, Authority, SetupError, TCP_TIMEOUT, TLS_FORMAT, Tls};
+use crate::peer::tls::{self, Authority, SetupError, TCP_TIMEOUT, Tls};
 use crate::peer::wire::{Challenge, ClusterKey};
 
 /// The most that one frame may take, in bytes.

@@ -12,9 +12,10 @@ pub(crate) mod secrets;
 use std::sync::Arc;
 
 use axum::{extract::State, http::StatusCode};
+use mesto_booking::format::since::ADMISSIONS;
 use mesto_service::{
     Indexed,
-    replica::{ADMISSIONS_FORMAT, Control, NewNode},
+    replica::{Control, NewNode},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -253,9 +254,9 @@ pub(super) async fn upgrade(
 
 fn check_admissions_format(app: &App) -> Result<(), Problem> {
     let view = app.service.replica().cluster();
-    if view.cluster.is_some() && view.format < ADMISSIONS_FORMAT {
+    if view.cluster.is_some() && view.format < ADMISSIONS {
         let detail = format!(
-            "join tokens and read-only members need format {ADMISSIONS_FORMAT}, and the cluster has format {}: upgrade every node, then \
+            "join tokens and read-only members need format {ADMISSIONS}, and the cluster has format {}: upgrade every node, then \
              run `mesto cluster upgrade`",
             view.format
         );

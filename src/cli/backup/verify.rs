@@ -8,7 +8,8 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::{Context as _, bail, ensure};
-use mesto_booking::data_key::{self, DataKeyId};
+use mesto_booking::data_key::DataKeyId;
+use mesto_booking::format::since;
 use mesto_raft::{Address, Blocking, RestoreTarget, Restored, StorageId};
 use mesto_storage::{DataDir, DataDirOptions};
 
@@ -27,7 +28,7 @@ pub(in crate::cli) fn file(file: &Path, identity: Option<&Path>) -> anyhow::Resu
     say(&format!("{name}: a backup of {entries} entries"));
     print_summary(&source.info, say);
     let mut keys = KeyReport::new();
-    if source.info.format >= data_key::FORMAT {
+    if source.info.format >= since::DATA_KEY {
         // The file is sound even where this machine has no room for the trial, or this build is too old for it.
         let tried = check_format(&name, &source.info)
             .and_then(|()| client_runtime()?.block_on(Box::pin(try_restore(source))));

@@ -12,7 +12,7 @@ use futures_util::FutureExt as _;
 use jiff::Timestamp;
 use mesto_booking::acme::{self, AcmeRecord, Attempt, PrivateKey};
 use mesto_booking::data_key::Wrappable;
-use mesto_booking::{Instant, Store, query};
+use mesto_booking::{Instant, Store, format::since, query};
 use mesto_service::{Consistency, Failure, Service};
 use rustls::pki_types::PrivatePkcs8KeyDer;
 
@@ -29,8 +29,6 @@ const BACKOFF_S: [u64; 10] = [
 const MAX_WAIT_S: u64 = 7 * 86_400;
 const ORDER_TIMEOUT: Duration = Duration::from_secs(300);
 const MAX_ERROR_CHARS: usize = 600;
-/// The format that has the ACME records.
-const ACME_FORMAT: u32 = 7;
 const UPGRADE_FIRST: &str = "ACME needs format 7; run `mesto cluster upgrade`";
 
 pub(in crate::node) struct Acme {
@@ -88,7 +86,7 @@ impl Acme {
             *seen = Some(stored);
         }
         let replica = self.service.replica();
-        let error = if replica.format() < ACME_FORMAT && replica.staleness().is_some() {
+        let error = if replica.format() < since::ACME && replica.staleness().is_some() {
             Some(UPGRADE_FIRST.to_owned())
         } else {
             self.attempt().and_then(|attempt| attempt.error)
@@ -132,7 +130,7 @@ impl Acme {
 
     async fn renew_if_due(&self, renewal: &mut Option<RenewalInfo>) -> anyhow::Result<()> {
         let replica = self.service.replica();
-        if !replica.leads() || replica.format() < ACME_FORMAT {
+        if !replica.leads() || replica.format() < since::ACME {
             return Ok(());
         }
         if self.has_certificate(renewal).await? {

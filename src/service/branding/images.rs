@@ -6,7 +6,7 @@ use bytes::Bytes;
 use mesto_booking::{
     Command,
     branding::image::{ImageId, ImageInfo, ImageOwner, ImagePart},
-    format::Since,
+    format::{Since, since},
     query,
     spaces::layout::Hall,
 };
@@ -140,7 +140,7 @@ impl Service {
         owner: ImageOwner,
         file: Bytes,
     ) -> Result<Image, Failure> {
-        self.require_format(7).await?;
+        self.require_format(since::IMAGES).await?;
         let permit = Arc::clone(&self.images.conversions).acquire_owned().await;
         let converted = tokio::task::spawn_blocking(move || {
             // The work continues if its request is dropped, so it must hold the permit.

@@ -13,7 +13,8 @@ use std::{
 use futures_util::future::BoxFuture;
 use mesto_booking::{
     Fingerprint, Instant,
-    cluster_config::{ADMIN_TABLE, ConfigChange, ConfigSecret, FORMAT},
+    cluster_config::{ADMIN_TABLE, ConfigChange, ConfigSecret},
+    format::since,
     query, text,
 };
 use serde::{Deserialize, Serialize};
@@ -189,7 +190,7 @@ impl Service {
         let value = ConfigView {
             node: self.replica.cluster().node,
             settings,
-            needs_upgrade: self.replica.format() < FORMAT,
+            needs_upgrade: self.replica.format() < since::CLUSTER_CONFIG,
             has_data_key: value,
         };
         Ok(Indexed { value, index })
@@ -213,7 +214,7 @@ impl Service {
         let view = self
             .cluster_config(admin, Consistency::Linearizable)
             .await?;
-        self.require_format(FORMAT).await?;
+        self.require_format(since::CLUSTER_CONFIG).await?;
         if *admin != Admin::Operator {
             if !changes.keys().all(|key| key.starts_with(ADMIN_TABLE)) {
                 return Err(Failure::Forbidden);

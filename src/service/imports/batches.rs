@@ -5,13 +5,14 @@ use std::{collections::VecDeque, sync::Arc, time::Duration};
 use mesto_booking::{
     Actor, Command, Fingerprint, Refusal, Stamp,
     accounts::account::User,
+    format::since,
     imports::{Batch, BatchOutcome, DryRun, RowOutcome},
     spaces::calendar::LocalDate,
 };
 use tokio::time::Instant;
 
 use super::{
-    FORMAT, Job, Report,
+    Job, Report,
     file::{Record, Row, Rows},
     preview,
     report::{RowError, Tally},
@@ -254,7 +255,7 @@ impl Job<'_> {
         rows: Rows,
         tally: Tally,
     ) -> Result<Indexed<Report>, Failure> {
-        self.service.require_format(FORMAT).await?;
+        self.service.require_format(since::IMPORTS).await?;
         let mut work = Box::new(Work {
             service: Arc::clone(self.service),
             actor: self.admin.actor(),

@@ -39,9 +39,6 @@ use crate::{
     Admin, Consistency, Context, Failure, Indexed, ReadView, Service, memberships::all_spaces,
 };
 
-/// The format that has batches, and accounts without a password.
-const FORMAT: u32 = 7;
-
 /// The parameters of an import, apart from the file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Import {

@@ -31,9 +31,6 @@ pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// The lowest and the highest format that this build can run.
 pub const FORMATS: [u32; 2] = [format::OLDEST, format::NEWEST];
 
-/// The format that read-only members and join tokens need.
-pub const ADMISSIONS_FORMAT: u32 = 7;
-
 /// One node of the replicated state machine.
 pub trait Replica: Send + Sync + 'static {
     /// Replicates and applies `command`, wherever the leader is, and returns the decision.

@@ -6,7 +6,7 @@ use mesto_booking::{
         sso::{DEFAULT_SESSION_HOURS, Provider, ProviderSettings, SsoCommand},
     },
     acme::PrivateKey,
-    format::Added,
+    format::{Added, since},
     ids::{MembershipPlanId, ProviderId},
     query,
     text::{MailDomain, Name},
@@ -78,7 +78,7 @@ impl Service {
         request: &ProviderRequest,
         expected_version: Option<u32>,
     ) -> Result<Indexed<Provider>, Failure> {
-        self.require_format(7).await?;
+        self.require_format(since::IDENTITY_PROVIDERS).await?;
         let proposed = match Box::pin(self.checked_settings(admin, id, request)).await {
             Ok((old, settings)) => {
                 let provider = old.map(|old| (old.id, expected_version.unwrap_or(old.version)));

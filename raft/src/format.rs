@@ -1,0 +1,16 @@
+//! The formats from which consensus behaves in a new way. The state machine names its own.
+
+/// The format from which a log may hold a change of the admissions.
+pub const ADMISSIONS_FORMAT: u32 = 7;
+
+/// The format from which peers speak only TLS.
+pub const TLS_FORMAT: u32 = 7;
+
+/// The first format in which the state's tables are compressed.
+pub(crate) const COMPRESSION_FORMAT: u32 = 7;
+
+/// The first format whose builds know the message `LeaderCheck`.
+pub(crate) const FAILOVER_FORMAT: u32 = 7;
+
+/// The format from which a backup's header may name the cluster's predecessors. Older builds refuse bytes after the provenance.
+pub(crate) const PREDECESSORS_FORMAT: u32 = 8;
