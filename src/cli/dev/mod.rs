@@ -37,7 +37,7 @@ pub(super) struct DevArgs {
     /// The number of nodes of a new cluster [default: 3]
     #[arg(long, value_name = "N", value_parser = value_parser!(u16).range(1..=MAX_NODES as i64))]
     nodes: Option<u16>,
-    /// The port of the first node of a new cluster; the others take the next ones [default: 8101]
+    /// The port of the first node of a new cluster; the others take the next ones, and peer ports begin 100 higher [default: 8101]
     #[arg(long, value_name = "P", value_parser = value_parser!(u16).range(1..))]
     port: Option<u16>,
 }
