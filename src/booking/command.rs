@@ -14,7 +14,7 @@ use crate::{
         bulk_cancel::BulkCancel,
         desk_code::DeskCode,
         group_and_series::Seat,
-        info::Guest,
+        info::NewInfo,
         recurrence::Recurrence,
         waitlist::{Wanted, ZonePlacements},
     },
@@ -538,8 +538,7 @@ pub enum Command {
         for_user: Option<UserId>,
         desk: DeskId,
         placement: Placement,
-        title: Option<Title>,
-        guest: Option<Guest>,
+        info: NewInfo,
     },
     /// Sets or removes a booking's title, and may move the booking in the same step. As [`Self::CreateBooking`].
     SetTitle {

@@ -5,7 +5,7 @@ use crate::{
     authorization::{own_booking, user_booked_for},
     bookings::{
         booking::Booking,
-        info::{BookingInfo, Guest},
+        info::{BookingInfo, NewInfo},
         judge::{Candidate, Rule, check_coherent, guests::may_host},
     },
     command::{MoveTo, Placement},
@@ -28,8 +28,7 @@ impl Entry<'_> {
         for_user: Option<UserId>,
         desk: DeskId,
         placement: &Placement,
-        title: Option<Title>,
-        guest: Option<Guest>,
+        NewInfo { title, guest }: NewInfo,
     ) -> Result<Outcome, Refusal> {
         check_coherent(placement)?;
         let user = user_booked_for(self.store, self.actor, for_user, desk)?;

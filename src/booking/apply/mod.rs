@@ -303,10 +303,9 @@ impl Entry<'_> {
                 for_user,
                 desk,
                 placement,
-                title,
-                guest,
+                info,
                 ..
-            } => self.create_booking_with_info(for_user, desk, &placement, title, guest),
+            } => self.create_booking_with_info(for_user, desk, &placement, info),
             Command::SetTitle {
                 booking,
                 title,

@@ -23,6 +23,14 @@ pub struct BookingInfo {
     pub reason: Option<Notice>,
 }
 
+/// The title and the guest of a new booking.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NewInfo {
+    pub title: Option<Title>,
+    /// The booking's user is the guest's host.
+    pub guest: Option<Guest>,
+}
+
 /// A visitor without an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Guest {

@@ -9,10 +9,10 @@ use mesto_api::{
     },
     problem::Problem,
 };
+use mesto_booking::bookings::info::NewInfo;
 use mesto_booking::spaces::layout::{Desk, Space};
 use mesto_service::{
     Failure,
-    bookings::booking::NewInfo,
     spaces::day::{Cell, Day, WhichDay},
 };
 

@@ -15,7 +15,7 @@ use mesto_booking::{
     bookings::{
         booking::{Booking, BookingStatus},
         dry_run::Question,
-        info::Guest,
+        info::NewInfo,
     },
     command::MoveTo,
     format::Since,
@@ -42,14 +42,6 @@ pub struct NewBooking {
     pub starts_at: Instant,
     /// Until when; one slot if left out.
     pub ends_at: Option<Instant>,
-}
-
-/// The title and the guest of a new booking.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct NewInfo {
-    pub title: Option<Title>,
-    /// The booking's user is the guest's host.
-    pub guest: Option<Guest>,
 }
 
 /// A change of a booking. Omitted fields keep their values; a new start without an end keeps the length.
@@ -112,23 +104,20 @@ impl Service {
         let prepare = |view: &ReadView<'_>| {
             let placement = place_new(view, &wanted)?;
             let (for_user, desk) = (wanted.user, wanted.desk);
-            let command = match info.clone() {
-                NewInfo {
-                    title: None,
-                    guest: None,
-                } => Command::CreateBooking {
+            let command = if *info == NewInfo::default() {
+                Command::CreateBooking {
                     for_user,
                     desk,
                     placement,
-                },
-                NewInfo { title, guest } => Command::CreateBookingWithInfo {
+                }
+            } else {
+                Command::CreateBookingWithInfo {
                     since: Since,
                     for_user,
                     desk,
                     placement,
-                    title,
-                    guest,
-                },
+                    info: info.clone(),
+                }
             };
             Ok((command, placement.interval))
         };

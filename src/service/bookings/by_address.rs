@@ -5,13 +5,14 @@
 
 use mesto_booking::{
     accounts::{account::Role, unproven::is_stranger},
+    bookings::info::NewInfo,
     ids::UserId,
     query::{self, Waiting},
     text::Email,
 };
 
 use super::{
-    booking::{NewBooking, NewInfo, ShownBooking},
+    booking::{NewBooking, ShownBooking},
     dry_run::{DryRunQuery, DryRunResult},
     series::{NewSeries, ShownSeries},
     waitlist::{NewWait, WaitTarget},

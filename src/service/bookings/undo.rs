@@ -3,12 +3,13 @@
 use mesto_booking::{
     Command,
     bookings::dry_run::Question,
+    bookings::info::NewInfo,
     format::{self, Since},
     query::{self, BookingDetails},
 };
 
 use super::{
-    booking::{NewBooking, NewInfo, Requested, ShownBooking},
+    booking::{NewBooking, Requested, ShownBooking},
     placement::place_on,
 };
 use crate::{Caller, Failure, Indexed, ReadView, Service, Write};

@@ -1,11 +1,11 @@
 //! The guest, the title and the reason for cancelling a booking, in requests and responses.
 
 use mesto_booking::{
-    bookings::info::{Guest, StoredGuest},
+    bookings::info::{Guest, NewInfo, StoredGuest},
     query::BookingDetails,
     text::{Notice, Title},
 };
-use mesto_service::{Failure, bookings::booking::NewInfo};
+use mesto_service::Failure;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 

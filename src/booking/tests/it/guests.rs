@@ -5,7 +5,7 @@ use mesto_booking::{
     accounts::{access::AccessCommand, account::Role},
     bookings::{
         booking::{Booking, BookingStatus},
-        info::{Guest, MAX_GUEST_EMAILS_PER_DAY},
+        info::{Guest, MAX_GUEST_EMAILS_PER_DAY, NewInfo},
     },
     format::{Added, Since},
     ids::{DeskId, UserId},
@@ -49,11 +49,13 @@ pub(crate) fn book(
         for_user: None,
         desk,
         placement: world.place(desk, interval),
-        title: Some("Secret merger".parse().unwrap()),
-        guest: is_guest.then(|| Guest {
-            name: "Gleb Visitor".parse().unwrap(),
-            email: Some("gleb@example.org".parse().unwrap()),
-        }),
+        info: NewInfo {
+            title: Some("Secret merger".parse().unwrap()),
+            guest: is_guest.then(|| Guest {
+                name: "Gleb Visitor".parse().unwrap(),
+                email: Some("gleb@example.org".parse().unwrap()),
+            }),
+        },
     };
     match world.submit(Actor::Member(user), command).result? {
         Outcome::Booking(booking) => Ok(booking),
