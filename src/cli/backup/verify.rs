@@ -78,8 +78,15 @@ pub(in crate::cli) async fn archive(
                         restored.digest
                     ));
                     keys.print(needed);
-                    previous =
-                        Some(restored.digest).filter(|_| next.is_some_and(|it| it.index == last));
+                    previous = Some(restored.digest);
+                    if let Some(next) = next.filter(|next| last < next.index) {
+                        previous = None;
+                        say(&format!(
+                            "note      the log ends before the newest base: entries {} to {} are not shipped yet, or the last log files are lost",
+                            last + 1,
+                            next.index
+                        ));
+                    }
                 }
                 Err(error) => {
                     failed += 1;

@@ -115,17 +115,25 @@ async fn base_that_is_ahead_of_the_log_is_no_gap() {
     // The first base is old by now, so the node writes another, after entries of its own.
     cluster.change_settings("ship_every_s", "full_every_s = 1\nship_every_s");
     cluster.spawn(1);
-    cluster.bases_become(&own, 2).await;
+    let has_second_base = || async { files(&own.join("bases")).len() >= 2 };
+    cluster.until("a second base", has_second_base).await;
+    // Long before the hour is over, the log catches up with a new base.
+    cluster.ready().await;
+    let before = files(&own.join("log")).len();
+    cluster.people("crowd", 1).await;
+    let has_caught_up = || async { files(&own.join("log")).len() > before };
+    cluster.until("the log catches up", has_caught_up).await;
     cluster.kill(1);
     // As if the node had died between writing that base and shipping the entries before it.
     let later_bases = files(&own.join("bases")).split_off(2);
     for file in files(&own.join("log")).iter().chain(&later_bases) {
-        if file != &shipped[0] {
+        if !shipped.contains(file) {
             fs::remove_file(file).expect("our own file");
         }
     }
     let printed = cluster.done(&["verify", text(&own)]);
     assert_eq!(printed.matches("chain ").count(), 2, "{printed}");
+    assert!(printed.contains("the log ends before"), "{printed}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
