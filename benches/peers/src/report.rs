@@ -1,178 +1,229 @@
-//! The report: Markdown tables, and the raw numbers beside them.
-
-mod markdown;
-mod reads;
+//! The reports: the results as JSON, and the Markdown that the files in `templates/` make of them.
 
 use std::fs;
 use std::path::Path;
 
 use anyhow::Context as _;
+use minijinja::{Environment, UndefinedBehavior, Value, context};
 use serde::Serialize;
 
-use crate::plan::Way;
 use crate::reads::Reads;
-use crate::results::{PeerResult, Results};
+use crate::results::Results;
 
-/// Writes `bench-reads.md` and `bench-reads.json` below `folder`.
-pub(crate) fn write_reads(measured: &Reads, folder: &Path) -> anyhow::Result<()> {
-    save(folder, "bench-reads", measured, &reads::document(measured))
-}
+/// Stands for a figure that is undefined because nothing was answered.
+const MISSING: &str = "–";
 
 /// Writes `bench-peers.md` and `bench-peers.json` below `folder`.
 pub(crate) fn write(results: &Results, folder: &Path) -> anyhow::Result<()> {
-    save(folder, "bench-peers", results, &markdown::document(results))
+    save(folder, "bench-peers", results, peers_page)
 }
 
-fn save(folder: &Path, name: &str, numbers: &impl Serialize, text: &str) -> anyhow::Result<()> {
-    fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
-    let json = serde_json::to_string_pretty(numbers)? + "\n";
-    put(&folder.join(format!("{name}.json")), &json)?;
-    put(&folder.join(format!("{name}.md")), text)
+/// Writes `bench-reads.md` and `bench-reads.json` below `folder`.
+pub(crate) fn write_reads(reads: &Reads, folder: &Path) -> anyhow::Result<()> {
+    save(folder, "bench-reads", reads, reads_page)
 }
 
-/// Reads the raw numbers of an earlier run.
+/// Reads the results of an earlier run.
 pub(crate) fn read(json: &Path) -> anyhow::Result<Results> {
     let text = fs::read(json).with_context(|| format!("cannot read {}", json.display()))?;
     serde_json::from_slice(&text).with_context(|| format!("{} has another form", json.display()))
 }
 
-fn put(path: &Path, text: &str) -> anyhow::Result<()> {
-    fs::write(path, text).with_context(|| format!("cannot write {}", path.display()))
+/// Writes the JSON first, so that an error in a template does not lose the results of a run.
+fn save<T: Serialize>(
+    folder: &Path,
+    name: &str,
+    results: &T,
+    page: fn(&T) -> anyhow::Result<String>,
+) -> anyhow::Result<()> {
+    fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))?;
+    let put = |extension: &str, text: String| {
+        let path = folder.join(name).with_extension(extension);
+        fs::write(&path, text).with_context(|| format!("cannot write {}", path.display()))
+    };
+    put("json", serde_json::to_string_pretty(results)? + "\n")?;
+    put("md", page(results)?)
 }
 
-/// The way that stands for a peer where only one can be shown: all nodes, where it has them.
-fn usual_way(peer: &PeerResult) -> Way {
-    if peer.about.ways.contains(&Way::All) {
-        Way::All
-    } else {
-        Way::Leader
-    }
+fn peers_page(results: &Results) -> anyhow::Result<String> {
+    let values = context! { clients => results.clients(), ..Value::from_serialize(results) };
+    render(include_str!("../templates/peers.md.j2"), values)
 }
 
-/// A peer's name as people write it.
-fn shown(name: &str) -> &str {
-    match name {
-        "mesto" => "Mesto",
-        "postgresql" => "PostgreSQL, transaction",
-        "postgresql_function" => "PostgreSQL, function",
-        "postgresql18_function" => "PostgreSQL 18, function",
-        "postgresql_http" => "PostgreSQL behind HTTP",
-        "file" => "bare file",
-        other => other,
+fn reads_page(reads: &Reads) -> anyhow::Result<String> {
+    render(include_str!("../templates/reads.md.j2"), reads)
+}
+
+fn render(template: &str, values: impl Serialize) -> anyhow::Result<String> {
+    let mut environment = Environment::new();
+    environment.set_undefined_behavior(UndefinedBehavior::Strict);
+    environment.set_trim_blocks(true);
+    environment.set_lstrip_blocks(true);
+    environment.set_keep_trailing_newline(true);
+    environment.add_filter("number", number);
+    environment.add_filter("fixed", fixed);
+    environment.add_filter("ms", ms);
+    environment.add_filter("text", text);
+    environment.add_template("machine", include_str!("../templates/machine.md.j2"))?;
+    Ok(environment.render_str(template, values)?)
+}
+
+/// Formats a number with thousands separators, and with decimals only below 10.
+fn number(value: f64) -> String {
+    let places = match value.abs() {
+        0.0 => 0,
+        size if size < 0.1 => 3,
+        size if size < 1.0 => 2,
+        size if size < 10.0 && value.fract() != 0.0 => 1,
+        _ => 0,
+    };
+    let text = format!("{value:.places$}");
+    if places > 0 {
+        return text;
     }
+    let mut grouped = String::new();
+    for (at, digit) in text.chars().enumerate() {
+        if at > 0 && (text.len() - at).is_multiple_of(3) && digit != '-' {
+            grouped.push(',');
+        }
+        grouped.push(digit);
+    }
+    grouped
+}
+
+/// Formats a number with this many decimals.
+fn fixed(value: Option<f64>, places: usize) -> String {
+    value.map_or(MISSING.to_owned(), |value| format!("{value:.places$}"))
+}
+
+/// Formats microseconds as milliseconds.
+fn ms(us: Option<u32>) -> String {
+    // A round trip without work takes some tens of microseconds.
+    let places = if us.is_some_and(|us| us < 100) { 3 } else { 2 };
+    fixed(us.map(|us| f64::from(us) / 1_000.0), places)
+}
+
+/// Escapes text for a table cell.
+fn text(text: &str) -> String {
+    text.replace('|', "\\|")
+        .replace('<', "&lt;")
+        .replace('\n', " ")
 }
 
 #[cfg(test)]
-pub(crate) mod tests {
+mod tests {
     use super::*;
-    use crate::plan::{Cell, Pattern};
-    use crate::results::{About, Baseline, CellResult, Check, Machine, RoundTrip};
+    use crate::reads::Row;
 
-    /// A cell with this rate, its other figures made of it.
-    pub(crate) fn cell(clients: u32, pattern: Pattern, way: Way, rate: f64) -> CellResult {
-        CellResult {
-            cell: Cell {
-                clients,
-                pattern,
-                way,
-            },
-            window_s: 8.0,
-            booked_per_s: rate,
-            refused_per_s: if pattern == Pattern::Hot { rate } else { 0.0 },
-            p50_us: Some(400),
-            p99_us: Some(12_345),
-            p99_9_us: Some(23_456),
-            server_cpu_s_per_1000: Some(0.125),
-            client_cpu_s_per_1000: Some(0.0625),
-            syncs_each: Some(0.09),
-            busy: 0,
-            unknown: 0,
-            failures: Vec::new(),
-        }
+    const PEERS_JSON: &str = include_str!("../../../docs/benchmarks/bench-peers.json");
+    const PEERS_PAGE: &str = include_str!("../../../docs/benchmarks/bench-peers.md");
+    const READS_JSON: &str = include_str!("../../../docs/benchmarks/bench-reads.json");
+    const READS_PAGE: &str = include_str!("../../../docs/benchmarks/bench-reads.md");
+
+    fn published() -> Results {
+        serde_json::from_str(PEERS_JSON).expect("it is read")
     }
 
-    /// A peer whose rates grow with its clients.
-    pub(crate) fn peer(name: &str, ways: &[Way], rate: f64) -> PeerResult {
-        let mut cells = Vec::new();
-        for pattern in [Pattern::Different, Pattern::Hot] {
-            for &way in ways {
-                for clients in [1, 64, 256, 1_024] {
-                    cells.push(cell(
-                        clients,
-                        pattern,
-                        way,
-                        rate * f64::from(clients).sqrt(),
-                    ));
-                }
-            }
-        }
-        PeerResult {
-            about: About {
-                name: name.to_owned(),
-                title: format!("{name}, three nodes"),
-                transaction: "one".to_owned(),
-                leaves_out: "a | and <b>".to_owned(),
-                syncs_counted: "its own".to_owned(),
-                settings: vec!["defaults".to_owned()],
-                ways: ways.to_vec(),
-                patterns: vec![Pattern::Different, Pattern::Hot],
-            },
-            cells,
-            check: Check {
-                acknowledged: 10,
-                unknown: 0,
-                stored: 10,
-                faults: Vec::new(),
-            },
-        }
+    fn page(results: &Results) -> String {
+        peers_page(results).expect("it is rendered")
     }
 
-    pub(crate) fn results() -> Results {
-        let both = [Way::Leader, Way::All];
-        Results {
-            machine: Machine {
-                date: "2026-01-02".to_owned(),
-                cores: 2,
-                processor: "one of its kind".to_owned(),
-                memory_mib: 8_192,
-                kernel: "Linux 6".to_owned(),
-                file_system: "ext4".to_owned(),
-                commit: "abc1234".to_owned(),
-                load_before: 0.1,
-            },
-            seconds: 8,
-            warmup_ms: 1_500,
-            quick: false,
-            baseline: Some(Baseline {
-                fdatasyncs: 100,
-                fdatasync_p50_us: 160,
-                fdatasync_p99_us: 400,
-                round_trips: vec![RoundTrip {
-                    what: "nothing".to_owned(),
-                    clients: 1,
-                    per_s: 20_000.0,
-                    p50_us: 50,
-                    p99_us: 90,
-                }],
-            }),
-            peers: vec![
-                peer("mesto", &both, 2_000.0),
-                peer("etcd", &both, 300.0),
-                peer("postgresql", &[Way::Leader], 310.0),
-                peer("postgresql_function", &[Way::Leader], 700.0),
-            ],
+    #[test]
+    fn published_reports_can_be_made_again_from_their_numbers() {
+        let folder = std::env::temp_dir().join(format!("peers-report-{}", std::process::id()));
+        let written = |name: &str| fs::read_to_string(folder.join(name)).expect("it is there");
+        write(&published(), &folder).expect("it is written");
+        assert_eq!(written("bench-peers.md"), PEERS_PAGE);
+        let again = read(&folder.join("bench-peers.json")).expect("it is read");
+        assert_eq!(page(&again), PEERS_PAGE);
+        let reads = serde_json::from_str(READS_JSON).expect("it is read");
+        write_reads(&reads, &folder).expect("it is written");
+        assert_eq!(written("bench-reads.md"), READS_PAGE);
+        fs::remove_dir_all(folder).expect("it is ours");
+    }
+
+    #[test]
+    fn numbers_are_as_people_write_them() {
+        for (value, expected) in [
+            (0.0, "0"),
+            (0.05, "0.050"),
+            (0.2, "0.20"),
+            (1.0, "1"),
+            (2.5, "2.5"),
+            (999.4, "999"),
+            (1_000.0, "1,000"),
+            (1_234_567.0, "1,234,567"),
+        ] {
+            assert_eq!(number(value), expected);
         }
     }
 
     #[test]
-    fn a_report_can_be_made_again_from_its_numbers() {
-        let folder = std::env::temp_dir().join(format!("peers-report-{}", std::process::id()));
-        write(&results(), &folder).expect("it is written");
-        let text = |name: &str| fs::read_to_string(folder.join(name)).expect("it is there");
-        let first = text("bench-peers.md");
-        let again = read(&folder.join("bench-peers.json")).expect("it is read");
-        write(&again, &folder).expect("it is written");
-        assert_eq!(text("bench-peers.md"), first);
-        fs::remove_dir_all(folder).expect("it is ours");
+    fn every_table_has_as_many_columns_as_its_head() {
+        let mut results = published();
+        results.peers[0].about.leaves_out = "a | and <b>".to_owned();
+        results.peers[1].cells.truncate(3);
+        let text = page(&results);
+        assert!(text.contains("a \\| and &lt;b>"));
+        let columns = |line: &str| line.replace("\\|", "").matches('|').count();
+        for table in text.split("\n\n").filter(|block| block.starts_with('|')) {
+            let widths: Vec<usize> = table.lines().map(columns).collect();
+            assert!(widths.iter().all(|width| *width == widths[0]), "{table}");
+        }
+    }
+
+    #[test]
+    fn report_lists_every_cell_of_every_peer() {
+        let mut results = published();
+        let mut cells = 0;
+        for result in results.peers.iter_mut().flat_map(|peer| &mut peer.cells) {
+            result.booked_per_s = 2_000.0 * f64::from(result.cell.clients).sqrt();
+            result.p99_us = Some(12_345_678);
+            cells += 1;
+        }
+        let text = page(&results);
+        assert_eq!(text.matches("| 12345.68 |").count(), cells);
+        let rates = "| **Mesto**, all nodes | 2,000 | 8,000 | 16,000 | 32,000 | 64,000 |";
+        assert_eq!(text.matches(rates).count(), 2);
+        assert_eq!(text.matches("| PostgreSQL, transaction |").count(), 3);
+    }
+
+    #[test]
+    fn warnings_about_invalid_figures_come_first() {
+        let mut results = published();
+        assert!(!page(&results).contains("> **"));
+        results.quick = true;
+        results.machine.load_before = 2.0;
+        results.peers[1].check.faults = vec!["9 are missing".to_owned()];
+        let text = page(&results);
+        let (top, _) = text.split_once("## ").expect("it has sections");
+        assert_eq!(top.matches("> **").count(), 3, "{text}");
+        assert!(top.contains("9 are missing"));
+    }
+
+    #[test]
+    fn reads_report_has_a_line_per_row_and_lists_failures() {
+        let row = Row {
+            who: "Mesto".to_owned(),
+            what: "a day".to_owned(),
+            clients: 256,
+            bytes: 4_321,
+            per_s: 12_345.6,
+            p50_us: Some(1_500),
+            p99_us: None,
+            cpu_s_per_1000: 0.05,
+            failures: vec!["a | b".to_owned()],
+        };
+        let reads = Reads {
+            machine: published().machine,
+            seconds: 4,
+            rows: vec![row.clone(), row],
+            watched: None,
+        };
+        let text = reads_page(&reads).expect("it is rendered");
+        let line = "| Mesto: a day | 256 | 12,346 | 1.50 | – | 0.050 | 4,321 |";
+        assert_eq!(text.matches(line).count(), 2, "{text}");
+        assert!(text.contains("told: a \\| b"));
+        assert!(!text.contains("Live changes"));
     }
 }

@@ -13,7 +13,7 @@ pub(crate) struct Results {
     pub(crate) machine: Machine,
     pub(crate) seconds: u64,
     pub(crate) warmup_ms: u64,
-    /// Whether this was a smoke, whose figures mean nothing.
+    /// Whether this was a smoke test, whose figures mean nothing.
     pub(crate) quick: bool,
     #[serde(alias = "ground")]
     pub(crate) baseline: Option<Baseline>,
@@ -129,19 +129,8 @@ impl CellResult {
     }
 }
 
-impl PeerResult {
-    pub(crate) fn cell(&self, clients: u32, pattern: Pattern, way: Way) -> Option<&CellResult> {
-        let wanted = Cell {
-            clients,
-            pattern,
-            way,
-        };
-        self.cells.iter().find(|result| result.cell == wanted)
-    }
-}
-
 impl Results {
-    /// Whether nothing was wrong with anybody.
+    /// Whether no peer has a fault.
     pub(crate) fn is_good(&self) -> bool {
         self.peers.iter().all(|peer| peer.check.faults.is_empty())
     }
