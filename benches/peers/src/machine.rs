@@ -2,18 +2,17 @@
 
 use std::fs;
 use std::path::Path;
-use std::time::{SystemTime, UNIX_EPOCH};
+
+use chrono::Utc;
 
 use crate::results::Machine;
 
 /// Describes this machine. Facts that cannot be determined are reported as unknown.
 pub(crate) fn look(data: &Path, commit: &str) -> Machine {
     let read = |path: &str| fs::read_to_string(path).unwrap_or_default();
-    let since = SystemTime::now().duration_since(UNIX_EPOCH);
-    let instant = crate::peers::rfc3339(since.map_or(0, |since| since.as_secs()));
     let kernel = read("/proc/sys/kernel/osrelease");
     Machine {
-        date: instant.chars().take(10).collect(),
+        date: Utc::now().date_naive().to_string(),
         cores: std::thread::available_parallelism().map_or(1, usize::from),
         processor: field(&read("/proc/cpuinfo"), "model name").unwrap_or_else(unknown),
         memory_mib: field(&read("/proc/meminfo"), "MemTotal")

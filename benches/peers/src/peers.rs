@@ -11,8 +11,6 @@ pub(crate) mod mesto_fixture;
 pub(crate) mod postgres;
 mod postgres_servers;
 
-pub(crate) use mesto_fixture::rfc3339;
-
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;

@@ -7,9 +7,10 @@ mod watchers;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use chrono::{Days, Utc};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tokio::task::JoinHandle;
@@ -19,14 +20,13 @@ use crate::http::{Http, Request};
 use crate::peers::etcd::Etcd;
 use crate::peers::mesto_cluster::MestoCluster;
 use crate::peers::mesto_fixture::{Shape, make_space, send, tokens_of};
-use crate::peers::{Place, in_turn, rfc3339};
+use crate::peers::{Place, in_turn};
 use crate::plan::{Booking, Cell, Fixture, Pattern, Way};
 use crate::procs::{cpu_of, own_cpu};
 use crate::results::{Machine, count};
 
 pub(crate) use watchers::Watched;
 
-const DAY_S: u64 = 24 * 3_600;
 /// The values that etcd is asked for.
 const VALUE_BYTES: usize = 4 * 1_024;
 /// One desk in three is taken.
@@ -216,8 +216,7 @@ impl Halls {
         let addresses = cluster.addresses();
         let operator = cluster.operator()?;
         let mut http = Http::new(&cluster.leader().await?);
-        let now_s = SystemTime::now().duration_since(UNIX_EPOCH)?.as_secs();
-        let date = rfc3339(now_s + DAY_S)[..10].to_owned();
+        let date = (Utc::now().date_naive() + Days::new(1)).to_string();
         let sizes = [40, 1_000];
         let takers: u32 = sizes.iter().map(|desks| desks / TAKEN).sum();
         let mut tokens = tokens_of(&addresses[0], takers + 2).await?;

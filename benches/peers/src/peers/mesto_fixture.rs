@@ -1,16 +1,16 @@
 //! The fixture in Mesto: a space with every desk, and every user registered and signed in.
 
-use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
+use chrono::{DateTime, Days, NaiveTime, SecondsFormat, TimeDelta, Utc};
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use serde_json::{Value, json};
-use tokio::task::JoinSet;
 
 use crate::http::{Http, Request};
 use crate::plan::{Fixture, SLOTS};
 
-const SLOT_S: u64 = 15 * 60;
-const DAY_S: u64 = 24 * 3_600;
+const SLOT: TimeDelta = TimeDelta::minutes(15);
 const DAYS_AHEAD: u32 = 366;
 /// Open always, in slots of a quarter of an hour: room for many bookings.
 const ROOMY: Shape = Shape {
@@ -39,8 +39,8 @@ pub(super) struct MestoFixture {
     /// The ids of the desks, in the order of their numbers.
     pub(super) desks: Vec<String>,
     sessions: Vec<Session>,
-    /// The first slot of the calendar: tomorrow at midnight, UTC, in seconds since the epoch.
-    first_slot_s: u64,
+    /// The first slot of the calendar: tomorrow at midnight, UTC.
+    first_slot: DateTime<Utc>,
     renewed: Instant,
 }
 
@@ -63,16 +63,16 @@ impl MestoFixture {
         fixture: &Fixture,
     ) -> anyhow::Result<Self> {
         ensure!(
-            u64::from(SLOTS) * SLOT_S <= 360 * DAY_S,
+            SLOT * i32::try_from(SLOTS)? <= TimeDelta::days(360),
             "slots beyond the window"
         );
         let mut http = Http::new(address);
         let desks = make_space(&mut http, operator, ROOMY, fixture.desks()).await?;
-        let now_s = SystemTime::now().duration_since(UNIX_EPOCH)?.as_secs();
+        let tomorrow = Utc::now().date_naive() + Days::new(1);
         Ok(Self {
             desks,
             sessions: sign_all_in(address, fixture.users()).await?,
-            first_slot_s: (now_s / DAY_S + 1) * DAY_S,
+            first_slot: tomorrow.and_time(NaiveTime::MIN).and_utc(),
             renewed: Instant::now(),
         })
     }
@@ -101,8 +101,8 @@ impl MestoFixture {
 
     /// When each slot begins, as the API writes it; one more than there are slots.
     pub(super) fn instants(&self) -> Vec<String> {
-        (0..=u64::from(SLOTS))
-            .map(|slot| rfc3339(self.first_slot_s + slot * SLOT_S))
+        (0..=SLOTS.cast_signed())
+            .map(|slot| (self.first_slot + SLOT * slot).to_rfc3339_opts(SecondsFormat::Secs, true))
             .collect()
     }
 }
@@ -135,34 +135,11 @@ pub(crate) async fn tokens_of(address: &str, users: u32) -> anyhow::Result<Vec<S
 }
 
 async fn sign_all_in(address: &str, users: u32) -> anyhow::Result<Vec<Session>> {
-    let mut tasks = JoinSet::new();
-    let mut sessions: Vec<Option<Session>> = (0..users).map(|_| None).collect();
-    for user in 0..users {
-        if tasks.len() >= REGISTER_AT_ONCE {
-            keep(&mut sessions, tasks.join_next().await)?;
-        }
-        let address = address.to_owned();
-        tasks.spawn(async move { (user, sign_in(&address, user).await) });
-    }
-    while !tasks.is_empty() {
-        keep(&mut sessions, tasks.join_next().await)?;
-    }
-    let all: Option<Vec<Session>> = sessions.into_iter().collect();
-    all.context("a user was not signed in")
-}
-
-type SignedIn = (u32, anyhow::Result<Session>);
-
-fn keep(
-    sessions: &mut [Option<Session>],
-    done: Option<Result<SignedIn, tokio::task::JoinError>>,
-) -> anyhow::Result<()> {
-    if let Some(done) = done {
-        let (user, session) = done?;
-        let session = session.with_context(|| format!("user {user} could not be signed in"))?;
-        sessions[user as usize] = Some(session);
-    }
-    Ok(())
+    let sessions = stream::iter(0..users).map(|user| async move {
+        let session = sign_in(address, user).await;
+        session.with_context(|| format!("user {user} could not be signed in"))
+    });
+    sessions.buffered(REGISTER_AT_ONCE).try_collect().await
 }
 
 async fn sign_in(address: &str, user: u32) -> anyhow::Result<Session> {
@@ -280,46 +257,21 @@ fn desks_of(space: &Value) -> anyhow::Result<Vec<String>> {
     Ok(found.into_iter().map(|(_label, id)| id).collect())
 }
 
-/// An instant in UTC. Days are turned into dates as Howard Hinnant describes it ("chrono-compatible low-level date
-/// algorithms", civil_from_days), for dates from 1970 on.
-pub(crate) fn rfc3339(epoch_s: u64) -> String {
-    let (days, second) = (epoch_s / DAY_S, epoch_s % DAY_S);
-    // Counted from the first of March of the year 0, so that a leap day is the last day of its year.
-    let days = days + 719_468;
-    let (era, day) = (days / 146_097, days % 146_097);
-    let year = (day - day / 1_460 + day / 36_524 - day / 146_096) / 365;
-    let of_year = day - (365 * year + year / 4 - year / 100);
-    let month = (5 * of_year + 2) / 153;
-    let date = of_year - (153 * month + 2) / 5 + 1;
-    let (month, next) = if month < 10 {
-        (month + 3, 0)
-    } else {
-        (month - 9, 1)
-    };
-    format!(
-        "{:04}-{month:02}-{date:02}T{:02}:{:02}:{:02}Z",
-        era * 400 + year + next,
-        second / 3_600,
-        second / 60 % 60,
-        second % 60
-    )
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn instants_are_dates() {
-        for (epoch_s, expected) in [
-            (0, "1970-01-01T00:00:00Z"),
-            (951_782_400, "2000-02-29T00:00:00Z"),
-            (1_709_251_199, "2024-02-29T23:59:59Z"),
-            (1_735_689_600, "2025-01-01T00:00:00Z"),
-            (4_107_542_400, "2100-03-01T00:00:00Z"),
-        ] {
-            assert_eq!(rfc3339(epoch_s), expected);
-        }
+    fn slots_begin_every_quarter_of_an_hour() {
+        let fixture = MestoFixture {
+            desks: Vec::new(),
+            sessions: Vec::new(),
+            first_slot: "2024-02-29T00:00:00Z".parse().expect("an instant"),
+            renewed: Instant::now(),
+        };
+        let instants = fixture.instants();
+        assert_eq!(instants[1], "2024-02-29T00:15:00Z");
+        assert_eq!(instants[SLOTS as usize..], ["2025-02-23T00:00:00Z"]);
     }
 
     #[test]
