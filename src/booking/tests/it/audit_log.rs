@@ -2,14 +2,17 @@
 
 use mesto_booking::{
     Actor, Instant, Interval, MemoryStore, Outcome, StoreMut,
-    bookings::waitlist::{HOLD_MS, Wanted, ZonePlacements},
+    bookings::waitlist::HOLD_MS,
     codec,
     command::Command,
     ledger::{Break, ChainHash, Record, StateWalk, Walked},
     query::{self, AuditFilter, MAX_WALKED},
 };
 
-use crate::world::{World, moment};
+use crate::{
+    commands,
+    world::{World, all_pages, hour, moment},
+};
 use proptest::prelude::*;
 
 const LEDGER: u8 = 0x30;
@@ -21,25 +24,11 @@ fn story() -> World {
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");
     let desks = world.make_desks(hall, &["A-1", "A-2", "A-3"]);
-    for (number, hour) in (8..12).enumerate() {
-        let interval = Interval::new(moment(2, hour * 60), moment(2, hour * 60 + 60)).unwrap();
-        let desk = desks[number % desks.len()];
-        let placement = world.place(desk, interval);
-        let book = Command::CreateBooking {
-            for_user: None,
-            desk,
-            placement,
-        };
-        let actor = Actor::Member(users[number % users.len()]);
-        let Outcome::Booking(booking) = world.must(actor, book) else {
-            panic!("no booking")
-        };
+    for (number, at) in (8..12).enumerate() {
+        let (user, desk) = (users[number % users.len()], desks[number % desks.len()]);
+        let booking = world.book(user, desk, hour(2, at));
         if number == 2 {
-            let cancel = Command::CancelBooking {
-                booking: booking.id,
-                expected_version: None,
-            };
-            world.must(Actor::Operator, cancel);
+            world.must(Actor::Operator, commands::cancel(booking));
         }
     }
     world
@@ -133,15 +122,7 @@ fn record_under_the_wrong_key_is_misplaced() {
 fn the_trail_is_filtered_and_paged() {
     let world = story();
     let all = |filter: &AuditFilter, limit: usize| {
-        let (mut found, mut before) = (Vec::new(), None);
-        loop {
-            let page = query::audit(&world.store, filter, before, limit);
-            found.extend(page.items);
-            before = page.next;
-            if before.is_none() {
-                return found;
-            }
-        }
+        all_pages(|before| query::audit(&world.store, filter, before, limit))
     };
     let every = all(&AuditFilter::default(), 100);
     assert_eq!(every.len() as u64, query::head(&world.store).records);
@@ -225,9 +206,7 @@ proptest! {
 fn account_filter_finds_all_records_about_a_user() {
     let mut world = World::new();
     let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
-    let space = world.make_space("nevsky", |_| {});
-    let hall = world.make_hall(space, "main");
-    let desk = world.make_desks(hall, &["A-1"])[0];
+    let (_, hall, desk) = world.make_one_desk();
     let interval = Interval::new(moment(2, 600), moment(2, 660)).unwrap();
     let placement = world.place(desk, interval);
     let book = Command::CreateBooking {
@@ -238,27 +217,9 @@ fn account_filter_finds_all_records_about_a_user() {
     let Outcome::Booking(booking) = world.must(Actor::Operator, book) else {
         panic!("no booking")
     };
-    let join = Command::JoinWaitlist {
-        for_user: None,
-        wanted: Wanted {
-            hall,
-            zone: None,
-            desk: Some(desk),
-            kind: Default::default(),
-            features: std::collections::BTreeSet::new(),
-        },
-        placements: ZonePlacements {
-            space: placement,
-            zones: Vec::new(),
-        },
-        hold: true,
-    };
+    let join = commands::join_waitlist(hall, Some(desk), placement, true);
     world.must(Actor::Member(boris), join);
-    let cancel = Command::CancelBooking {
-        booking: booking.id,
-        expected_version: None,
-    };
-    world.must(Actor::Member(anna), cancel);
+    world.must(Actor::Member(anna), commands::cancel(booking.id));
     world.now = world.now.plus_ms(HOLD_MS);
     world.must(Actor::System, Command::Noop);
     let about = |account| {

@@ -185,9 +185,7 @@ fn floor_limits_desks_and_refuses_duplicate_zones() {
 #[test]
 fn wait_is_limited_to_few_features_one_interval_and_one_space() {
     let mut world = World::new();
-    let space = world.make_space("nevsky", |_| {});
-    let hall = world.make_hall(space, "main");
-    let desk = world.make_desks(hall, &["A-1"])[0];
+    let (_, hall, desk) = world.make_one_desk();
     let wanted = |features: usize| Wanted {
         hall,
         zone: None,

@@ -9,7 +9,7 @@ use mesto_booking::{
     },
     bookings::{
         bulk_cancel::{BulkCancel, MAX_SHEETS_READ},
-        waitlist::{MAX_WAITS_PER_USER, Wanted, ZonePlacements},
+        waitlist::MAX_WAITS_PER_USER,
     },
     command::Command,
     ids::{DeskId, EmailId, HallId, SpaceId, UserId},
@@ -21,13 +21,12 @@ use mesto_booking::{
     text::Email,
 };
 
-use crate::world::{World, import_row, moment};
+use crate::{
+    commands,
+    world::{World, all_pages, hour, import_row, moment},
+};
 use std::collections::BTreeSet;
 use std::ops::Range;
-
-fn hour(day: u64, hour: u64) -> Interval {
-    Interval::new(moment(day, hour * 60), moment(day, (hour + 1) * 60)).unwrap()
-}
 
 /// Thirty-three no-show releases are due, and one entry fires thirty-two.
 #[test]
@@ -45,20 +44,11 @@ fn commands_are_refused_while_timers_catch_up() {
     let users: Vec<UserId> = labels.iter().map(|name| world.register(name)).collect();
     let rows = desks.iter().zip(&users);
     let rows = rows.map(|(desk, user)| import_row(*user, *desk, hour(2, 10), 1));
-    let import = Command::ImportBookings {
-        space,
-        schedule_revision: 1,
-        rows: rows.collect(),
-    };
-    world.must(Actor::Operator, import);
+    world.import(space, rows);
 
     // Ten seconds late is still in time, because electing a new leader takes a while.
     world.now = moment(2, 605).plus_ms(10_000);
-    let create = Command::CreateBooking {
-        for_user: None,
-        desk: desks[32],
-        placement: world.place(desks[32], hour(2, 11)),
-    };
+    let create = commands::book(desks[32], world.place(desks[32], hour(2, 11)));
     let mut book = || world.submit(Actor::Member(users[0]), create.clone()).result;
     assert_eq!(book(), Err(Refusal::CatchingUp));
     let booked = book();
@@ -71,12 +61,7 @@ fn commands_are_refused_while_timers_catch_up() {
 fn fill(world: &mut World, space: SpaceId, desk: DeskId, name: &str, days: Range<u64>) {
     let user = world.register(name);
     let rows = days.map(|day| import_row(user, desk, hour(day, 10), 1));
-    let import = Command::ImportBookings {
-        space,
-        schedule_revision: 1,
-        rows: rows.collect(),
-    };
-    world.must(Actor::Operator, import);
+    world.import(space, rows);
 }
 
 /// Bulk-cancels forty days of an empty hall, reading `sheets_a_day` sheets for each day, and checks where one entry stops.
@@ -228,33 +213,13 @@ fn invitations_free_their_slot_a_month_after_they_end() {
 #[test]
 fn waits_per_user_are_bounded() {
     let mut world = World::new();
-    let space = world.make_space("nevsky", |_| {});
-    let hall = world.make_hall(space, "main");
-    let desk = world.make_desks(hall, &["A-1"])[0];
+    let (_, hall, desk) = world.make_one_desk();
     let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
     let day = Interval::new(moment(2, 0), moment(3, 0)).unwrap();
-    let create = Command::CreateBooking {
-        for_user: None,
-        desk,
-        placement: world.place(desk, day),
-    };
-    world.must(Actor::Member(anna), create);
+    world.book(anna, desk, day);
     let mut wait = |at: usize| {
-        let join = Command::JoinWaitlist {
-            for_user: None,
-            wanted: Wanted {
-                hall,
-                zone: None,
-                desk: Some(desk),
-                kind: Default::default(),
-                features: BTreeSet::new(),
-            },
-            placements: ZonePlacements {
-                space: world.place(desk, hour(2, at as u64)),
-                zones: Vec::new(),
-            },
-            hold: false,
-        };
+        let placement = world.place(desk, hour(2, at as u64));
+        let join = commands::join_waitlist(hall, Some(desk), placement, false);
         world.submit(Actor::Member(boris), join).result
     };
     for at in 0..MAX_WAITS_PER_USER {
@@ -294,12 +259,7 @@ fn filter_finds_matches_after_the_first_batch() {
     assert_eq!(admins(Some("user-")), users[200..]);
 
     let row = |n: u64| import_row(users[0], desks[usize::from(n > 0)], hour(2 + n, 10), 1);
-    let import = Command::ImportBookings {
-        space,
-        schedule_revision: 1,
-        rows: (0..201).map(row).collect(),
-    };
-    world.must(Actor::Operator, import);
+    world.import(space, (0..201).map(row));
     for user in [None, Some(users[0])] {
         let filter = BookingFilter {
             desk: Some(desks[0]),
@@ -329,15 +289,8 @@ fn accounts_by_address_come_in_pages() {
         email: Some(String::new()),
         ..UserFilter::default()
     };
-    let (mut found, mut after) = (Vec::new(), None);
-    loop {
-        let page = query::users_filtered(&world.store, &filter, after.as_ref(), 1);
-        found.extend(page.items.into_iter().filter_map(|user| user.email));
-        after = page.next;
-        if after.is_none() {
-            break;
-        }
-    }
+    let users = all_pages(|after| query::users_filtered(&world.store, &filter, after.as_ref(), 1));
+    let found: Vec<Email> = users.into_iter().filter_map(|user| user.email).collect();
     let found: Vec<&str> = found.iter().map(Email::as_str).collect();
     let all = ["anna", "boris", "carl", "dora"].map(|name| format!("{name}@example.com"));
     assert_eq!(found, all);

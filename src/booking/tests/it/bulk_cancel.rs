@@ -3,11 +3,11 @@
 use mesto_booking::{
     Actor, Instant, Interval, Outcome,
     bookings::bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS},
-    command::{Command, ImportRow},
+    command::Command,
     query::{self, BookingFilter, bookings_by_start},
 };
 
-use crate::world::{World, local_of, moment};
+use crate::world::{World, all_pages, import_row, moment};
 use std::collections::BTreeSet;
 
 const DAYS: u64 = 4;
@@ -27,22 +27,9 @@ fn large_bulk_cancel_resumes_where_it_stopped() {
     // Each day an hour in the morning, and an hour across the midnight after it.
     for day in 1..=DAYS {
         for minutes in [600, 1_410] {
-            let row = |(desk, user): (&_, &_)| ImportRow {
-                user: *user,
-                desk: *desk,
-                interval: Interval::new(moment(day, minutes), moment(day, minutes + 60)).unwrap(),
-                slots: 1,
-                local: local_of(moment(day, minutes)),
-            };
-            let rows: Vec<ImportRow> = desks.iter().zip(&users).map(row).collect();
-            let import = Command::ImportBookings {
-                space,
-                schedule_revision: 1,
-                rows,
-            };
-            let Outcome::Imported { refused: 0, .. } = world.must(Actor::Operator, import) else {
-                panic!("refused")
-            };
+            let interval = Interval::new(moment(day, minutes), moment(day, minutes + 60)).unwrap();
+            let row = |(desk, user): (&_, &_)| import_row(*user, *desk, interval, 1);
+            world.import(space, desks.iter().zip(&users).map(row));
         }
     }
     // From the middle of the first morning to the end of the last day but one: the first morning's have started.
@@ -82,16 +69,9 @@ fn large_bulk_cancel_resumes_where_it_stopped() {
         from: Some(Instant::EPOCH),
         ..BookingFilter::default()
     };
-    let (mut left, mut after) = (0, None);
-    loop {
-        let page = bookings_by_start(&world.store, space, &filter, after, 50, world.now);
-        left += page.items.len();
-        after = page.next;
-        if after.is_none() {
-            break;
-        }
-    }
-    assert_eq!(left, 3 * DESKS);
+    let left =
+        all_pages(|after| bookings_by_start(&world.store, space, &filter, after, 50, world.now));
+    assert_eq!(left.len(), 3 * DESKS);
     assert_eq!(
         query::totals(&world.store).bookings,
         u64::try_from(3 * DESKS).unwrap()

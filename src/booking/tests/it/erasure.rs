@@ -1,17 +1,16 @@
 //! Erasure: nothing is left of an erased user's data. Also retired signing keys.
 
 use mesto_booking::{
-    Actor, Interval, Outcome,
+    Actor, Outcome,
     accounts::{
         access::AccessCommand,
         account::{Role, UserStatus},
         second_factor::{FactorProof, STEP_MS},
         token::Scope,
     },
-    bookings::waitlist::{Wanted, ZonePlacements},
     command::Command,
     ids::UserId,
-    instant::{DAY_MS, HOUR_MS, MINUTE_MS},
+    instant::{DAY_MS, MINUTE_MS},
     mail::{MailCommand, Preferences},
     query,
     secret::{KeySecret, TokenHash, TotpSecret},
@@ -19,8 +18,10 @@ use mesto_booking::{
     text::Email,
 };
 
-use crate::world::{World, import_row, moment};
-use std::collections::BTreeSet;
+use crate::{
+    commands,
+    world::{World, hour, import_row},
+};
 use std::ops::Range;
 
 /// The key kind of stored replies, which expire on their own schedule.
@@ -81,15 +82,7 @@ fn hold_all_of_identity(world: &mut World, user: UserId, hashes: [TokenHash; 3])
 fn nothing_personal_is_left_of_an_erased_user() {
     let mut world = World::new();
     let user = world.register("anna");
-    let display_name = Some("Anna Ivanova".parse().unwrap());
-    world.must(
-        Actor::Member(user),
-        Command::UpdateUser {
-            user,
-            display_name,
-            expected_version: None,
-        },
-    );
+    world.must(Actor::Member(user), commands::rename(user, "Anna Ivanova"));
     let email = "anna@example.com".parse().unwrap();
     world.must(
         Actor::Operator,
@@ -172,20 +165,8 @@ fn erased_user_has_no_pending_timers() {
     };
     let wants = MailCommand::SetPreferences { user, preferences };
     world.must(Actor::Member(user), wants.into());
-    // More than one entry cancels.
-    let hour = |number: u64| {
-        let starts = moment(2, 0).plus_ms(number * HOUR_MS);
-        Interval::new(starts, starts.plus_ms(HOUR_MS)).unwrap()
-    };
     let import = |world: &mut World, user, hours: Range<u64>| {
-        let import = Command::ImportBookings {
-            space,
-            schedule_revision: 1,
-            rows: hours
-                .map(|number| import_row(user, desk, hour(number), 1))
-                .collect(),
-        };
-        world.must(Actor::Operator, import);
+        world.import(space, hours.map(|n| import_row(user, desk, hour(2, n), 1)));
     };
     let timers = |world: &World| {
         let of_kind = |(key, _): &(&[u8], &[u8])| key[0] == TIMERS;
@@ -194,23 +175,9 @@ fn erased_user_has_no_pending_timers() {
     let boris = world.register("boris");
     import(&mut world, boris, 600..601);
     let of_boris = timers(&world);
-    import(&mut world, user, 0..500);
-    import(&mut world, user, 500..510);
-    let join = Command::JoinWaitlist {
-        for_user: None,
-        wanted: Wanted {
-            hall,
-            zone: None,
-            desk: Some(desk),
-            kind: Default::default(),
-            features: BTreeSet::new(),
-        },
-        placements: ZonePlacements {
-            space: world.place(desk, hour(600)),
-            zones: Vec::new(),
-        },
-        hold: true,
-    };
+    // More than one entry cancels.
+    import(&mut world, user, 0..510);
+    let join = commands::join_waitlist(hall, Some(desk), world.place(desk, hour(2, 600)), true);
     world.must(Actor::Member(user), join);
     // Each booking has a reminder timer and a no-show timer, and one more timer ends the wait.
     assert_eq!(timers(&world), of_boris + 2 * 510 + 1);

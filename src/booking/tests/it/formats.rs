@@ -1,38 +1,26 @@
 //! Tests of the changes in format 7, and that they do not affect a cluster in format 6.
 
 use mesto_booking::{
-    Actor, Command, DedupKey, Envelope, Fingerprint, Refusal,
+    Actor, Command, DedupKey, Refusal,
     accounts::access::AccessCommand,
     codec,
     format::Added,
     query,
     reply::Invalid,
-    spaces::{
-        calendar::{Closure, LocalDate},
-        layout::{
-            MAX_CLOSURES, MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel, Point, Wall, ZoneDraft,
-            ZoneRules,
-        },
+    spaces::layout::{
+        MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel, Point, Wall, ZoneDraft, ZoneRules,
     },
 };
 
-use crate::golden::Golden;
-use crate::world::{World, hall_draft, space_details};
+use crate::{
+    commands,
+    golden::Golden,
+    world::{World, hall_draft, largest_closures, space_details},
+};
 
 fn rename(world: &mut World, name: &str) -> Vec<u8> {
-    let command = Command::UpdateUser {
-        user: world.register("anna"),
-        display_name: Some(name.parse().unwrap()),
-        expected_version: None,
-    };
-    let envelope = Envelope {
-        dedup: DedupKey::Client([1; 16]),
-        fingerprint: Fingerprint::of(&[]),
-        actor: Actor::Operator,
-        command,
-        draw: None,
-    };
-    envelope.encode()
+    let command = commands::rename(world.register("anna"), name);
+    commands::encode(DedupKey::Client([1; 16]), Actor::Operator, command)
 }
 
 fn name_of_anna(world: &World) -> Option<String> {
@@ -92,13 +80,7 @@ fn a_hall_with_wide_text_fits_the_store_or_is_refused() {
             rules: ZoneRules::default(),
         };
         draft.zones = (0..MAX_ZONES).map(zone).collect();
-        let command = Command::PutHall {
-            space,
-            hall: None,
-            draft,
-            expected_version: None,
-            names_seen: Default::default(),
-        };
+        let command = commands::put_hall(space, None, draft);
         world.submit(Actor::Operator, command).result
     };
     assert!(put("🏠", 46).is_ok());
@@ -118,16 +100,8 @@ fn closures_with_wide_reasons_fit_the_store_or_are_refused() {
     let put = |character: &str| {
         let mut details = space_details("a");
         details.name = "🏠".repeat(60).parse().unwrap();
-        let closure = |n: u8| Closure {
-            date: LocalDate::new(2025 + u16::from(n / 28), 1, n % 28 + 1).unwrap(),
-            reason: Some(character.repeat(40).parse().unwrap()),
-        };
-        details.closures = (0u8..).take(MAX_CLOSURES).map(closure).collect();
-        let command = Command::PutSpace {
-            space: None,
-            details,
-            expected_revision: None,
-        };
+        details.closures = largest_closures(character);
+        let command = commands::put_space(None, details);
         World::new().submit(Actor::Operator, command).result
     };
     assert!(put("休").is_ok());

@@ -16,13 +16,10 @@ use mesto_booking::{
 };
 
 use crate::{
+    commands,
     retention::{keep_for, pass_until},
-    world::{World, moment},
+    world::{World, hour, moment},
 };
-
-pub(crate) fn hour(day: u64, hour: u64) -> Interval {
-    Interval::new(moment(day, hour * 60), moment(day, hour * 60 + 60)).unwrap()
-}
 
 /// A space with three desks, in which a member may have so many guests; and a member.
 pub(crate) fn office(guests: Option<u16>) -> (World, Vec<DeskId>, UserId) {
@@ -128,14 +125,7 @@ fn a_member_emails_guests_only_when_verified_and_a_few_times_a_day() {
     let (mut world, desks, anna) = office(Some(1));
     let book_and_cancel = |world: &mut World| {
         let booking = book(world, anna, (desks[0], hour(5, 10)), true).unwrap().id;
-        let expected_version = None;
-        world.must(
-            Actor::Member(anna),
-            Command::CancelBooking {
-                booking,
-                expected_version,
-            },
-        );
+        world.must(Actor::Member(anna), commands::cancel(booking));
     };
     book_and_cancel(&mut world);
     assert_eq!(guest_emails(&world), 0);

@@ -14,8 +14,8 @@ use mesto_booking::{
 
 use crate::{
     golden::Golden,
-    guests::{hour, office, traces},
-    world::{World, import_row},
+    guests::{office, traces},
+    world::{World, hour, import_row},
 };
 
 fn members(rows: Vec<MemberRow>) -> Command {

@@ -1,30 +1,32 @@
 //! Limits: they are enforced, and the largest allowed values fit the store.
 
 use mesto_booking::{
-    Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Order, Outcome, Pair, Refusal,
-    Stamp, Store, StoreMut, apply,
+    Actor, DedupKey, Interval, Outcome, Refusal, Stamp, Store, apply,
     bookings::booking::BookingStatus,
-    command::{Command, ImportRow, MAX_IMPORT_ROWS},
+    command::Command,
     decode_reply,
-    ids::{DeskId, SpaceId, UserId},
     instant::{DAY_MS, MINUTE_MS},
     query,
     reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Quota},
     secret::{PasswordHash, TokenHash},
     spaces::{
-        calendar::{Closure, LocalDate, Opening, OpeningHours},
+        calendar::{Closure, Opening, OpeningHours},
         layout::{
-            CheckIn, DeskDraft, MAX_BUFFER_MINUTES, MAX_CLOSURES, MAX_DAYS_AHEAD,
-            MAX_DESKS_PER_HALL, MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_NOTICE_MINUTES,
-            MAX_PLAN_LABELS, MAX_WALLS, MAX_ZONES, PlanLabel, Point, Wall, ZoneDraft, ZoneRules,
+            CheckIn, DeskDraft, MAX_BUFFER_MINUTES, MAX_DAYS_AHEAD, MAX_DESKS_PER_HALL,
+            MAX_FEATURES, MAX_HALLS_PER_SPACE, MAX_NOTICE_MINUTES, MAX_PLAN_LABELS, MAX_WALLS,
+            MAX_ZONES, PlanLabel, Point, Wall, ZoneDraft, ZoneRules,
         },
     },
 };
 
-use crate::world::{World, desk_draft, hall_draft, import_row, moment, space_details};
-use std::cell::Cell;
-
-const MAX_VALUE_BYTES: usize = 7 * 1024;
+use crate::{
+    commands,
+    counted::Counted,
+    world::{
+        World, all_pages, desk_draft, hall_draft, hour, import_row, largest_closures, moment,
+        space_details,
+    },
+};
 
 fn token(number: u32) -> TokenHash {
     let mut bytes = [0; 32];
@@ -32,36 +34,13 @@ fn token(number: u32) -> TokenHash {
     TokenHash::new(bytes)
 }
 
-fn open(world: &mut World, user: UserId, number: u32) {
-    let refresh_token_hash = token(number);
-    let ttl_ms = DAY_MS;
-    world.must(
-        Actor::System,
-        Command::OpenSession {
-            user,
-            credential_version: 1,
-            refresh_token_hash,
-            ttl_ms,
-            label: None,
-            factor: None,
-        },
-    );
-}
-
-fn largest_value(world: &World) -> usize {
-    world
-        .store
-        .iter()
-        .map(|(_, value)| value.len())
-        .max()
-        .unwrap()
-}
-
 #[test]
 fn user_has_at_most_200_sessions_and_the_oldest_are_evicted() {
     let mut world = World::new();
     let user = world.register("anna");
-    (0..203).for_each(|number| open(&mut world, user, number));
+    for number in 0..203 {
+        world.must(Actor::System, commands::open_session(user, token(number)));
+    }
     let sessions = query::sessions_of_user(&world.store, user);
     assert_eq!(sessions.len(), 200);
     assert_eq!(sessions[0].refresh_token_hash, token(3));
@@ -73,7 +52,7 @@ fn user_has_at_most_200_sessions_and_the_oldest_are_evicted() {
 fn the_first_token_of_a_session_closes_it_however_often_it_was_exchanged() {
     let mut world = World::new();
     let user = world.register("anna");
-    open(&mut world, user, 0);
+    world.must(Actor::System, commands::open_session(user, token(0)));
     let of_session = |exchanges: u32| {
         let mut bytes = *token(0).expose();
         bytes[28..].copy_from_slice(&exchanges.to_be_bytes());
@@ -101,67 +80,25 @@ fn the_first_token_of_a_session_closes_it_however_often_it_was_exchanged() {
     assert_eq!(records(&world), 0, "a closed session leaves nothing behind");
 }
 
+fn erased(bookings_cancelled: u32, more: bool) -> Outcome {
+    Outcome::Erased {
+        bookings_cancelled,
+        more,
+    }
+}
+
 #[test]
 fn erasing_cancels_five_hundred_bookings_at_a_time() {
     let mut world = World::new();
-    let (user, desk) = (world.register("anna"), one_desk(&mut world));
-    let space = query::desk(&world.store, desk).unwrap().space;
-    let row = |n: u64| {
-        import_row(
-            user,
-            desk,
-            Interval::new(moment(2, n * 60), moment(2, n * 60 + 60)).unwrap(),
-            1,
-        )
-    };
-    for from in [0, 500] {
-        let rows = (from..from + 500).map(row).collect();
-        world.must(
-            Actor::Operator,
-            Command::ImportBookings {
-                space,
-                schedule_revision: 1,
-                rows,
-            },
-        );
-    }
-    world.must(
-        Actor::Operator,
-        Command::ImportBookings {
-            space,
-            schedule_revision: 1,
-            rows: vec![row(1_000)],
-        },
-    );
+    let user = world.register("anna");
+    let (space, _, desk) = world.make_one_desk();
+    let row = |n| import_row(user, desk, hour(2, n), 1);
+    world.import(space, (0..1_001).map(row));
     let mut erase = |actor| world.must(actor, Command::DeleteUser { user });
-    assert_eq!(
-        erase(Actor::Member(user)),
-        Outcome::Erased {
-            bookings_cancelled: 500,
-            more: true
-        }
-    );
-    assert_eq!(
-        erase(Actor::System),
-        Outcome::Erased {
-            bookings_cancelled: 500,
-            more: true
-        }
-    );
-    assert_eq!(
-        erase(Actor::System),
-        Outcome::Erased {
-            bookings_cancelled: 1,
-            more: false
-        }
-    );
-    assert_eq!(
-        erase(Actor::System),
-        Outcome::Erased {
-            bookings_cancelled: 0,
-            more: false
-        }
-    );
+    assert_eq!(erase(Actor::Member(user)), erased(500, true));
+    assert_eq!(erase(Actor::System), erased(500, true));
+    assert_eq!(erase(Actor::System), erased(1, false));
+    assert_eq!(erase(Actor::System), erased(0, false));
     assert_eq!(query::totals(&world.store).bookings_cancelled, 1_001);
     // All events of an index come together, however few were asked for.
     let first = query::changes_of(&world.store, space, world.index - 4, 10);
@@ -169,27 +106,11 @@ fn erasing_cancels_five_hundred_bookings_at_a_time() {
     assert!(first.more);
 }
 
-/// Brings bookings in, a page after the other.
-fn import(world: &mut World, space: SpaceId, rows: &[ImportRow]) {
-    for page in rows.chunks(MAX_IMPORT_ROWS) {
-        let rows = page.to_vec();
-        let command = Command::ImportBookings {
-            space,
-            schedule_revision: 1,
-            rows,
-        };
-        match world.must(Actor::Operator, command) {
-            Outcome::Imported { refused: 0, .. } => {}
-            other => panic!("importing answered {other:?}"),
-        }
-    }
-}
-
 #[test]
 fn erasing_finds_bookings_however_many_days_they_fill() {
     let mut world = World::new();
-    let (user, desk) = (world.register("anna"), one_desk(&mut world));
-    let space = query::desk(&world.store, desk).unwrap().space;
+    let user = world.register("anna");
+    let (space, _, desk) = world.make_one_desk();
     // A week from noon to noon touches eight days; the next one begins on a day of its own.
     let week = |n: u64| {
         import_row(
@@ -199,15 +120,10 @@ fn erasing_finds_bookings_however_many_days_they_fill() {
             7 * 24,
         )
     };
-    let rows: Vec<ImportRow> = (0..502).map(week).collect();
-    import(&mut world, space, &rows);
+    world.import(space, (0..502).map(week));
     world.now = moment(1, 13 * 60);
     let mut erase = || world.must(Actor::System, Command::DeleteUser { user });
     // The first has begun, and stays.
-    let erased = |bookings_cancelled, more| Outcome::Erased {
-        bookings_cancelled,
-        more,
-    };
     assert_eq!(erase(), erased(500, true));
     assert_eq!(erase(), erased(1, false));
 }
@@ -222,64 +138,23 @@ fn a_booking_on_every_day_ahead_counts_and_is_listed() {
     });
     let hall = world.make_hall(space, "main");
     let desk = world.make_desks(hall, &["A-1"])[0];
-    let hour = |day: u64, hour: u64| {
-        Interval::new(moment(day, hour * 60), moment(day, (hour + 1) * 60)).unwrap()
-    };
     let days = u64::from(MAX_DAYS_AHEAD);
     let row = |day: u64| import_row(user, desk, hour(day, 10), 1);
-    let rows: Vec<ImportRow> = (2..2 + days).map(row).collect();
-    import(&mut world, space, &rows);
+    world.import(space, (2..2 + days).map(row));
 
     let placement = world.place(desk, hour(2, 12));
-    let one_more = Command::CreateBooking {
-        for_user: None,
-        desk,
-        placement,
-    };
+    let one_more = commands::book(desk, placement);
     assert_eq!(
         world.submit(Actor::Member(user), one_more).result,
         Err(Refusal::QuotaExceeded(Quota::OpenBookings {
             max: MAX_DAYS_AHEAD
         }))
     );
-    let (mut listed, mut before) = (0, None);
-    loop {
-        let active = Some(BookingStatus::Active);
-        let page = query::bookings_of_user(&world.store, user, active, before, 100, world.now);
-        listed += page.items.len();
-        before = page.next;
-        if before.is_none() {
-            break;
-        }
-    }
-    assert_eq!(listed, usize::from(MAX_DAYS_AHEAD));
-}
-
-/// A store that notes the longest scan that was asked of it.
-struct Watched {
-    store: MemoryStore,
-    longest: Cell<usize>,
-}
-
-impl Store for Watched {
-    fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        self.store.get(key)
-    }
-
-    fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
-        self.longest.set(self.longest.get().max(limit));
-        self.store.scan(from, to, order, limit)
-    }
-}
-
-impl StoreMut for Watched {
-    fn put(&mut self, key: &[u8], value: Vec<u8>) {
-        self.store.put(key, value);
-    }
-
-    fn delete(&mut self, key: &[u8]) {
-        self.store.delete(key);
-    }
+    let active = Some(BookingStatus::Active);
+    let listed = all_pages(|before| {
+        query::bookings_of_user(&world.store, user, active, before, 100, world.now)
+    });
+    assert_eq!(listed.len(), usize::from(MAX_DAYS_AHEAD));
 }
 
 #[test]
@@ -293,50 +168,33 @@ fn deciding_a_booking_reads_no_more_days_than_can_be_booked() {
     let hall = world.make_hall(space, "main");
     let desk = world.make_desks(hall, &["A-1"])[0];
     let interval = Interval::new(moment(2, 0), moment(2, 60)).unwrap();
-    let envelope = Envelope {
-        dedup: DedupKey::Node([1; 16]),
-        fingerprint: Fingerprint::of(&[]),
-        actor: Actor::Member(user),
-        command: Command::CreateBooking {
-            for_user: None,
-            desk,
-            placement: world.place(desk, interval),
-        },
-        draw: None,
-    };
+    let bytes = commands::encode(
+        DedupKey::Node([1; 16]),
+        Actor::Member(user),
+        commands::book(desk, world.place(desk, interval)),
+    );
     let stamp = Stamp {
         format: mesto_booking::format::NEWEST,
         index: world.index + 1,
         now: world.now,
     };
-    let mut watched = Watched {
-        store: world.store,
-        longest: Cell::new(0),
-    };
-    let reply = decode_reply(&apply(&mut watched, stamp, &envelope.encode())).unwrap();
+    let mut counted = Counted::new(world.store);
+    let reply = decode_reply(&apply(&mut counted, stamp, &bytes)).unwrap();
     assert!(matches!(reply.result, Ok(Outcome::Booking(_))), "{reply:?}");
     let days = usize::from(MAX_DAYS_AHEAD);
-    assert!((days..days + 100).contains(&watched.longest.get()));
+    assert!((days..days + 100).contains(&counted.longest_scan.get()));
 }
 
 #[test]
 fn import_pages_and_replies_are_bounded() {
     let mut world = World::new();
-    let (user, desk) = (world.register("anna"), one_desk(&mut world));
-    let space = query::desk(&world.store, desk).unwrap().space;
+    let user = world.register("anna");
+    let (space, _, desk) = world.make_one_desk();
     let interval = Interval::new(moment(2, 0), moment(2, 60)).unwrap();
     let mut import = |rows| {
         let rows = vec![import_row(user, desk, interval, 1); rows];
-        world
-            .submit(
-                Actor::Operator,
-                Command::ImportBookings {
-                    space,
-                    schedule_revision: 1,
-                    rows,
-                },
-            )
-            .result
+        let import = commands::import(space, rows);
+        world.submit(Actor::Operator, import).result
     };
     assert_eq!(import(501), Err(Refusal::Invalid(Invalid::ImportRows)));
     let Ok(Outcome::Imported {
@@ -356,10 +214,6 @@ fn import_pages_and_replies_are_bounded() {
 /// The rules of a zone that take the most bytes.
 fn largest_rules() -> ZoneRules {
     let openings = [0u16, 1, 2, 3].map(|n| Opening::new(300 * n + 10, 300 * n + 290).unwrap());
-    let closure = |n: u8| Closure {
-        date: LocalDate::new(2025 + u16::from(n / 28), 1, n % 28 + 1).unwrap(),
-        reason: Some("Ж".repeat(40).parse().unwrap()),
-    };
     ZoneRules {
         minimum_notice_minutes: Some(MAX_NOTICE_MINUTES),
         days_ahead: Some(MAX_DAYS_AHEAD),
@@ -377,14 +231,8 @@ fn largest_rules() -> ZoneRules {
         })),
         slot_minutes: mesto_booking::format::Added(Some(Some(1440))),
         opening_hours: Some(OpeningHours::daily(&openings).unwrap()),
-        closures: Some((0u8..).take(MAX_CLOSURES).map(closure).collect()),
+        closures: Some(largest_closures("Ж")),
     }
-}
-
-fn one_desk(world: &mut World) -> DeskId {
-    let space = world.make_space("nevsky", |_| {});
-    let hall = world.make_hall(space, "main");
-    world.make_desks(hall, &["A-1"])[0]
 }
 
 #[test]
@@ -396,18 +244,10 @@ fn the_largest_space_fits_the_store() {
     details.time_zone = format!("A/{}", "b".repeat(58)).parse().unwrap();
     let openings = [0u16, 1, 2, 3].map(|n| Opening::new(300 * n + 10, 300 * n + 290).unwrap());
     details.opening_hours = OpeningHours::daily(&openings).unwrap();
-    let closure = |n: u8| Closure {
-        date: LocalDate::new(2025 + u16::from(n / 28), 1, n % 28 + 1).unwrap(),
-        reason: Some("Ж".repeat(40).parse().unwrap()),
-    };
-    details.closures = (0u8..).take(MAX_CLOSURES).map(closure).collect();
-    let put = |details| Command::PutSpace {
-        space: None,
-        details,
-        expected_revision: None,
-    };
+    details.closures = largest_closures("Ж");
+    let put = |details| commands::put_space(None, details);
     world.must(Actor::Operator, put(details.clone()));
-    assert!(largest_value(&world) <= MAX_VALUE_BYTES);
+    world.assert_values_fit();
     let mut twice = details.clone();
     twice.closures[1].date = twice.closures[0].date;
     let reply = world.submit(Actor::Operator, put(twice));
@@ -446,50 +286,21 @@ fn the_largest_hall_and_desk_fit_the_store() {
         rules: largest_rules(),
     };
     draft.zones = (0..MAX_ZONES).map(zone).collect();
-    let put = |draft| Command::PutHall {
-        space,
-        hall: None,
-        draft,
-        expected_version: None,
-        names_seen: Default::default(),
-    };
-    let Outcome::Hall {
-        id: hall, zones, ..
-    } = world.must(Actor::Operator, put(draft.clone()))
-    else {
-        panic!("no hall")
-    };
+    let (hall, zones) = world.put_hall(space, None, draft.clone());
     let mut desk = desk_draft(&"Ж".repeat(24), Some(zones[0]), far);
     desk.features = (0..MAX_FEATURES)
         .map(|n| format!("{}{n:02}", "f".repeat(38)).parse().unwrap())
         .collect();
-    world.must(
-        Actor::Operator,
-        Command::PutDesks {
-            hall,
-            desks: vec![desk.clone()],
-            names_seen: Default::default(),
-        },
-    );
-    assert!(
-        largest_value(&world) <= MAX_VALUE_BYTES,
-        "{}",
-        largest_value(&world)
-    );
+    world.put_desks(hall, vec![desk.clone()]);
+    world.assert_values_fit();
 
     desk.features.insert("one-more".parse().unwrap());
-    let reply = world.submit(
-        Actor::Operator,
-        Command::PutDesks {
-            hall,
-            desks: vec![desk],
-            names_seen: Default::default(),
-        },
-    );
+    let reply = world.submit(Actor::Operator, commands::put_desks(hall, vec![desk]));
     assert_eq!(reply.result, Err(Refusal::Invalid(Invalid::DeskFeatures)));
     let refused = |world: &mut World, draft, why| {
+        let put = commands::put_hall(space, None, draft);
         assert_eq!(
-            world.submit(Actor::Operator, put(draft)).result,
+            world.submit(Actor::Operator, put).result,
             Err(Refusal::Invalid(why))
         );
     };
@@ -506,8 +317,8 @@ fn the_largest_hall_and_desk_fit_the_store() {
 #[test]
 fn the_fullest_day_of_a_desk_and_of_a_user_fits_the_store() {
     let mut world = World::new();
-    let (user, desk) = (world.register("anna"), one_desk(&mut world));
-    let space = query::desk(&world.store, desk).unwrap().space;
+    let user = world.register("anna");
+    let (space, _, desk) = world.make_one_desk();
     // Ten minutes is the shortest that any grid can ask for; the first begins the day before.
     let row = |n: u64| {
         let starts = moment(2, 0)
@@ -517,14 +328,7 @@ fn the_fullest_day_of_a_desk_and_of_a_user_fits_the_store() {
         import_row(user, desk, interval, 1)
     };
     let rows = (0..145).map(row).collect();
-    let outcome = world.must(
-        Actor::Operator,
-        Command::ImportBookings {
-            space,
-            schedule_revision: 1,
-            rows,
-        },
-    );
+    let outcome = world.must(Actor::Operator, commands::import(space, rows));
     assert!(matches!(
         outcome,
         Outcome::Imported {
@@ -533,12 +337,8 @@ fn the_fullest_day_of_a_desk_and_of_a_user_fits_the_store() {
             ..
         }
     ));
-    assert!(
-        largest_value(&world) <= MAX_VALUE_BYTES,
-        "{}",
-        largest_value(&world)
-    );
-    assert!(largest_value(&world) > 4_000, "the sheets hold all of them");
+    world.assert_values_fit();
+    assert!(world.largest_value() > 4_000, "the sheets hold all of them");
 }
 
 #[test]
@@ -548,13 +348,7 @@ fn numbers_of_spaces_halls_and_desks_are_bounded() {
     let halls: Vec<_> = (0..MAX_HALLS_PER_SPACE)
         .map(|n| world.make_hall(space, &format!("hall {n}")))
         .collect();
-    let put = Command::PutHall {
-        space,
-        hall: None,
-        draft: hall_draft("more"),
-        expected_version: None,
-        names_seen: Default::default(),
-    };
+    let put = commands::put_hall(space, None, hall_draft("more"));
     assert_eq!(
         world.submit(Actor::Operator, put).result,
         Err(Refusal::Full { max: 64 })
@@ -567,16 +361,8 @@ fn numbers_of_spaces_halls_and_desks_are_bounded() {
     let one = |world: &mut World, count: usize| {
         let desk = |n| desk_draft(&format!("more {n}"), None, Point { x: 0, y: 0 });
         let desks = (0..count).map(desk).collect();
-        world
-            .submit(
-                Actor::Operator,
-                Command::PutDesks {
-                    hall: halls[0],
-                    desks,
-                    names_seen: Default::default(),
-                },
-            )
-            .result
+        let put = commands::put_desks(halls[0], desks);
+        world.submit(Actor::Operator, put).result
     };
     assert_eq!(one(&mut world, 1), Err(Refusal::Full { max: 500 }));
     assert_eq!(
@@ -592,29 +378,20 @@ fn numbers_of_spaces_halls_and_desks_are_bounded() {
         world.make_space(&format!("space-{n}"), |_| {});
     }
     let details = space_details("more");
-    let put = Command::PutSpace {
-        space: None,
-        details,
-        expected_revision: None,
-    };
+    let put = commands::put_space(None, details);
     assert_eq!(
         world.submit(Actor::Operator, put).result,
         Err(Refusal::Full { max: 1_000 })
     );
-    assert_eq!(all_spaces(&world), 1_000);
+    let spaces = all_pages(|after| query::spaces(&world.store, after, 64));
+    assert_eq!(spaces.len(), 1_000);
 }
 
 #[test]
 fn duplicate_hall_or_desk_is_refused() {
     let mut world = World::new();
     let space = world.make_space("nevsky", |_| {});
-    let put = |space, hall, name| Command::PutHall {
-        space,
-        hall,
-        draft: hall_draft(name),
-        expected_version: None,
-        names_seen: Default::default(),
-    };
+    let put = |space, hall, name| commands::put_hall(space, hall, hall_draft(name));
     let main = world.make_hall(space, "Main");
     let second = world.submit(Actor::Operator, put(space, None, "Main"));
     assert_eq!(second.result, Err(Refusal::NameTaken));
@@ -633,44 +410,20 @@ fn duplicate_hall_or_desk_is_refused() {
     for page in labels.chunks(50) {
         world.make_desks(main, page);
     }
-    let again = Command::PutDesks {
-        hall: main,
-        desks: vec![desk_draft("D-0", None, Point { x: 0, y: 0 })],
-        names_seen: Default::default(),
-    };
+    let again = commands::put_desks(main, vec![desk_draft("D-0", None, Point { x: 0, y: 0 })]);
     let again = world.submit(Actor::Operator, again);
     assert_eq!(again.result, Err(Refusal::LabelTaken));
-}
-
-fn all_spaces(world: &World) -> usize {
-    let (mut count, mut after) = (0, None);
-    loop {
-        let page = query::spaces(&world.store, after, 64);
-        count += page.items.len();
-        after = page.next;
-        if after.is_none() {
-            return count;
-        }
-    }
 }
 
 #[test]
 fn sweeping_keeps_up_with_new_replies() {
     let mut world = World::new();
     let user = world.register("anna");
-    let rename = |n: u64| {
-        let display_name = Some(format!("Anna {n}").parse().unwrap());
-        Command::UpdateUser {
-            user,
-            display_name,
-            expected_version: None,
-        }
-    };
     // 600 entries a day, for eighteen days: replies are kept for at most two days.
     let mut most = 0;
     for n in 0..10_800 {
         world.now = world.now.plus_ms(144_000);
-        world.must(Actor::System, rename(n));
+        world.must(Actor::System, commands::rename(user, &format!("Anna {n}")));
         if n % 100 == 0 {
             most = most.max(
                 world
@@ -710,13 +463,7 @@ fn a_zone_keeps_its_id_under_another_name_and_is_named_once() {
     let mut put = |zones| {
         let mut draft = hall_draft("main");
         draft.zones = zones;
-        let command = Command::PutHall {
-            space,
-            hall: Some(hall),
-            draft,
-            expected_version: None,
-            names_seen: Default::default(),
-        };
+        let command = commands::put_hall(space, Some(hall), draft);
         world.submit(Actor::Operator, command).result
     };
     let Ok(Outcome::Hall { zones, .. }) = put(vec![zone(None, "quiet")]) else {
@@ -748,16 +495,8 @@ fn a_desk_changes_under_its_id_and_stays_in_its_hall() {
         ..desk_draft(label, None, Point { x: 7, y: 8 })
     };
     let mut put = |hall, desks| {
-        world
-            .submit(
-                Actor::Operator,
-                Command::PutDesks {
-                    hall,
-                    desks,
-                    names_seen: Default::default(),
-                },
-            )
-            .result
+        let put = commands::put_desks(hall, desks);
+        world.submit(Actor::Operator, put).result
     };
     // They swap their labels.
     let swapped = put(main, vec![draft(desks[0], "A-2"), draft(desks[1], "A-1")]);

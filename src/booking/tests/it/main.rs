@@ -8,6 +8,8 @@ mod boundary_values;
 mod bounded_work;
 mod bulk_cancel;
 mod cluster_config;
+mod commands;
+mod counted;
 mod decoding;
 mod erasure;
 mod formats;

@@ -13,7 +13,10 @@ use mesto_booking::{
     spaces::layout::Point,
 };
 
-use crate::world::{World, desk_draft, hall_draft, moment};
+use crate::{
+    commands,
+    world::{World, desk_draft, hall_draft, hour, moment},
+};
 
 #[test]
 fn accounts_and_spaces_come_in_pages_oldest_first() {
@@ -103,19 +106,10 @@ fn a_space_is_found_by_its_id_and_by_its_slug() {
 #[test]
 fn bookings_by_start_begin_with_the_first_not_ended() {
     let mut world = World::new();
-    let space = world.make_space("nevsky", |_| {});
-    let hall = world.make_hall(space, "main");
-    let desk = world.make_desks(hall, &["A-1"])[0];
+    let (space, _, desk) = world.make_one_desk();
     let user = world.register("anna");
-    for hour in [8, 9, 10] {
-        let interval = Interval::new(moment(1, hour * 60), moment(1, (hour + 1) * 60)).unwrap();
-        let placement = world.place(desk, interval);
-        let create = Command::CreateBooking {
-            for_user: None,
-            desk,
-            placement,
-        };
-        world.must(Actor::Member(user), create);
+    for at in [8, 9, 10] {
+        world.book(user, desk, hour(1, at));
     }
     world.now = moment(1, 9 * 60 + 30);
     let starts = |from| {
@@ -133,12 +127,7 @@ fn bookings_by_start_begin_with_the_first_not_ended() {
 
     // A booking that spans midnight is listed once, wherever in it the listing starts.
     let night = Interval::new(moment(3, 23 * 60), moment(4, 60)).unwrap();
-    let create = Command::CreateBooking {
-        for_user: None,
-        desk,
-        placement: world.place(desk, night),
-    };
-    world.must(Actor::Member(user), create);
+    world.book(user, desk, night);
     for from in [night.starts(), moment(3, 23 * 60 + 30), moment(4, 30)] {
         let filter = query::BookingFilter {
             // The space is said already.
@@ -185,19 +174,8 @@ fn alternatives_come_in_order_of_distance_on_the_plan() {
         ("first", 103, 104),
     ];
     let desks = at.map(|(label, x, y)| desk_draft(label, None, Point { x, y }));
-    let desks = desks.to_vec();
-    let Outcome::Desks(ids) = world.must(
-        Actor::Operator,
-        Command::PutDesks {
-            hall,
-            desks,
-            names_seen: Default::default(),
-        },
-    ) else {
-        panic!("no desks")
-    };
-    let hour = Interval::new(moment(1, 10 * 60), moment(1, 11 * 60)).unwrap();
-    let labels = world.alternatives(ids[0], hour);
+    let ids = world.put_desks(hall, desks.to_vec());
+    let labels = world.alternatives(ids[0], hour(1, 10));
     assert_eq!(labels, ["first", "second", "third"]);
 }
 
@@ -205,14 +183,7 @@ fn alternatives_come_in_order_of_distance_on_the_plan() {
 fn sessions_and_keys_are_found_by_their_ids() {
     let mut world = World::new();
     let user = world.register("anna");
-    let open = Command::OpenSession {
-        user,
-        credential_version: 1,
-        refresh_token_hash: TokenHash::new([1; 32]),
-        ttl_ms: DAY_MS,
-        label: None,
-        factor: None,
-    };
+    let open = commands::open_session(user, TokenHash::new([1; 32]));
     let Outcome::Session { id, expires_at, .. } = world.must(Actor::System, open) else {
         panic!("no session")
     };
@@ -258,13 +229,7 @@ fn the_ledger_is_one_chain_over_all_spaces() {
     assert_ne!(records[2].event.chained(records[0].chain), chain);
     // A refusal is no deed.
     let before = world.store.clone();
-    let twice = Command::PutHall {
-        space: spaces[1],
-        hall: None,
-        draft: hall_draft("main"),
-        expected_version: None,
-        names_seen: Default::default(),
-    };
+    let twice = commands::put_hall(spaces[1], None, hall_draft("main"));
     assert!(world.submit(Actor::Operator, twice).result.is_err());
     assert_eq!(query::head(&world.store), query::head(&before));
     let newest = query::ledger_before(&world.store, (u64::MAX, 0), 2);
@@ -276,12 +241,8 @@ fn stored_reply_is_read_without_a_decision() {
     let mut world = World::new();
     let user = world.register("anna");
     let dedup = DedupKey::Node([7; 16]);
-    let rename = |name: &str| Command::UpdateUser {
-        user,
-        display_name: Some(name.parse().unwrap()),
-        expected_version: None,
-    };
-    let given = world.submit_as(Actor::System, dedup, b"body", rename("Anna"));
+    let rename = commands::rename(user, "Anna");
+    let given = world.submit_as(Actor::System, dedup, b"body", rename);
     let ask = |body: &[u8], minutes: u64| {
         let stamp = Stamp {
             format: mesto_booking::format::NEWEST,
@@ -306,9 +267,7 @@ fn stored_reply_is_read_without_a_decision() {
 #[test]
 fn space_changes_omit_personal_events() {
     let mut world = World::new();
-    let space = world.make_space("nevsky", |_| {});
-    let hall = world.make_hall(space, "main");
-    let desk = world.make_desks(hall, &["A-1"])[0];
+    let (space, _, desk) = world.make_one_desk();
     let user = world.register("anna");
     let preferences = Preferences {
         reminder_minutes: Some(60),
@@ -316,14 +275,7 @@ fn space_changes_omit_personal_events() {
     };
     let wants = MailCommand::SetPreferences { user, preferences };
     world.must(Actor::Member(user), wants.into());
-    let interval = Interval::new(moment(1, 600), moment(1, 660)).unwrap();
-    let placement = world.place(desk, interval);
-    let book = Command::CreateBooking {
-        for_user: None,
-        desk,
-        placement,
-    };
-    world.must(Actor::Member(user), book);
+    world.book(user, desk, hour(1, 10));
     let before = world.index;
     world.now = moment(1, 540);
     world.must(Actor::System, Command::Noop);

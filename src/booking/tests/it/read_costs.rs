@@ -1,10 +1,8 @@
 //! Read costs of the rules, which do not grow with history, and the size limits of blocks.
 
 use mesto_booking::{
-    Actor, DedupKey, Envelope, Fingerprint, Interval, MemoryStore, Order, Outcome, Pair, Refusal,
-    Stamp, Store, StoreMut, apply,
-    bookings::waitlist::{Wanted, ZonePlacements},
-    command::{Command, ImportRow},
+    Actor, DedupKey, Instant, Interval, Outcome, Refusal, Stamp, apply,
+    command::Command,
     decode_reply,
     ids::{BookingId, DeskId, SpaceId, UserId},
     query,
@@ -15,41 +13,12 @@ use mesto_booking::{
     },
 };
 
-use crate::world::{World, desk_draft, hall_draft, import_row, moment};
-use std::cell::Cell;
+use crate::{
+    commands,
+    counted::Counted,
+    world::{World, desk_draft, hall_draft, hour, import_row, moment},
+};
 use std::collections::BTreeSet;
-
-/// The longest value that the store takes, in bytes.
-const MAX_VALUE_BYTES: usize = 7 * 1024;
-
-/// A store that counts the keys that are read.
-struct Counted {
-    store: MemoryStore,
-    keys: Cell<usize>,
-}
-
-impl Store for Counted {
-    fn get(&self, key: &[u8]) -> Option<Vec<u8>> {
-        self.keys.set(self.keys.get() + 1);
-        self.store.get(key)
-    }
-
-    fn scan(&self, from: &[u8], to: &[u8], order: Order, limit: usize) -> Vec<Pair> {
-        let pairs = self.store.scan(from, to, order, limit);
-        self.keys.set(self.keys.get() + 1 + pairs.len());
-        pairs
-    }
-}
-
-impl StoreMut for Counted {
-    fn put(&mut self, key: &[u8], value: Vec<u8>) {
-        self.store.put(key, value);
-    }
-
-    fn delete(&mut self, key: &[u8]) {
-        self.store.delete(key);
-    }
-}
 
 /// A space with every rule that counts, one user and one desk.
 fn ruled() -> (World, UserId, SpaceId, DeskId) {
@@ -65,25 +34,36 @@ fn ruled() -> (World, UserId, SpaceId, DeskId) {
     (world, user, space, desk)
 }
 
-fn hour(day: u64, hour: u64) -> Interval {
-    Interval::new(moment(day, hour * 60), moment(day, (hour + 1) * 60)).unwrap()
+/// Applies a member's command, which must succeed, and counts the keys that it reads.
+fn keys_read_by(
+    counted: &mut Counted,
+    index: u64,
+    now: Instant,
+    user: UserId,
+    command: Command,
+) -> usize {
+    let dedup = DedupKey::Node([u8::try_from(index % 251).unwrap(); 16]);
+    let bytes = commands::encode(dedup, Actor::Member(user), command);
+    // No multiple of eight, so that no housekeeping is counted.
+    let stamp = Stamp {
+        format: mesto_booking::format::NEWEST,
+        index: index * 8 + 1,
+        now,
+    };
+    let before = counted.keys.get();
+    let reply = decode_reply(&apply(counted, stamp, &bytes)).unwrap();
+    assert!(reply.result.is_ok(), "{reply:?}");
+    counted.keys.get() - before
 }
 
 /// Counts the keys read to create a booking and to move it.
 fn keys_read(mut world: World, user: UserId, desk: DeskId) -> (usize, usize) {
     let placement = world.place(desk, hour(1_002, 12));
-    let create = Command::CreateBooking {
-        for_user: None,
-        desk,
-        placement,
-    };
+    let create = commands::book(desk, placement);
     let Outcome::Booking(booked) = world.must(Actor::Member(user), create.clone()) else {
         panic!("no booking")
     };
-    let cancel = Command::CancelBooking {
-        booking: booked.id,
-        expected_version: None,
-    };
+    let cancel = commands::cancel(booked.id);
     let moving = Command::MoveBooking {
         booking: booked.id,
         desk: None,
@@ -91,30 +71,11 @@ fn keys_read(mut world: World, user: UserId, desk: DeskId) -> (usize, usize) {
         expected_version: None,
         placed_from: None,
     };
-    let mut counted = Counted {
-        store: world.store,
-        keys: Cell::new(0),
-    };
+    let mut counted = Counted::new(world.store);
     let mut index = world.index;
-    let mut keys = |command: Command| {
+    let mut keys = |command| {
         index += 1;
-        let envelope = Envelope {
-            dedup: DedupKey::Node([u8::try_from(index % 251).unwrap(); 16]),
-            fingerprint: Fingerprint::of(&[]),
-            actor: Actor::Member(user),
-            command,
-            draw: None,
-        };
-        let before = counted.keys.get();
-        // No multiple of eight, so that no housekeeping is counted.
-        let stamp = Stamp {
-            format: mesto_booking::format::NEWEST,
-            index: index * 8 + 1,
-            now: world.now,
-        };
-        let reply = decode_reply(&apply(&mut counted, stamp, &envelope.encode())).unwrap();
-        assert!(reply.result.is_ok(), "{reply:?}");
-        counted.keys.get() - before
+        keys_read_by(&mut counted, index, world.now, user, command)
     };
     let moved = keys(moving);
     keys(cancel);
@@ -129,15 +90,7 @@ fn keys_read_by_a_decision_do_not_grow_with_history() {
 
     let (mut old, user, space, desk) = ruled();
     let row = |day| import_row(user, desk, hour(day, 10), 1);
-    let rows: Vec<ImportRow> = (2..1_000).map(row).collect();
-    for page in rows.chunks(500) {
-        let command = Command::ImportBookings {
-            space,
-            schedule_revision: 1,
-            rows: page.to_vec(),
-        };
-        old.must(Actor::Operator, command);
-    }
+    old.import(space, (2..1_000).map(row));
     for day in 0..40 {
         old.now = moment(1 + day, 12 * 60);
         block(&mut old, space, [desk].into(), hour(2 + day, 14)).unwrap();
@@ -159,81 +112,22 @@ fn waiting_twenty_times() -> (World, UserId, SpaceId, DeskId) {
         block(&mut world, space, desks, day).unwrap();
     }
     for n in 0..20 {
-        let wanted = Wanted {
-            hall,
-            zone: None,
-            desk: None,
-            kind: Default::default(),
-            features: BTreeSet::new(),
-        };
-        let placements = ZonePlacements {
-            space: world.place(desk, hour(2, n)),
-            zones: Vec::new(),
-        };
-        let join = Command::JoinWaitlist {
-            for_user: None,
-            wanted,
-            placements,
-            hold: false,
-        };
+        let join = commands::join_waitlist(hall, None, world.place(desk, hour(2, n)), false);
         world.must(Actor::Member(user), join);
     }
     (world, user, space, desk)
 }
 
 /// How many keys it reads to cancel a booking, in that entry and in the next one.
-fn keys_read_to_cancel(world: World, user: UserId, booking: BookingId) -> (usize, World) {
-    let (store, index, now) = (world.store, world.index, world.now);
-    let mut counted = Counted {
-        store,
-        keys: Cell::new(0),
-    };
-    let cancel = Command::CancelBooking {
-        booking,
-        expected_version: None,
-    };
-    let mut last = index;
-    for command in [cancel, Command::Noop] {
-        last += 1;
-        let envelope = Envelope {
-            dedup: DedupKey::Node([u8::try_from(last % 251).unwrap(); 16]),
-            fingerprint: Fingerprint::of(&[]),
-            actor: Actor::Member(user),
-            command,
-            draw: None,
-        };
-        let index = last * 8 + 1;
-        let stamp = Stamp {
-            format: mesto_booking::format::NEWEST,
-            index,
-            now,
-        };
-        let reply = decode_reply(&apply(&mut counted, stamp, &envelope.encode())).unwrap();
-        assert!(reply.result.is_ok(), "{reply:?}");
+fn keys_read_to_cancel(mut world: World, user: UserId, booking: BookingId) -> (usize, World) {
+    let mut counted = Counted::new(world.store);
+    let (mut keys, mut index) = (0, world.index);
+    for command in [commands::cancel(booking), Command::Noop] {
+        index += 1;
+        keys += keys_read_by(&mut counted, index, world.now, user, command);
     }
-    let (keys, store) = (counted.keys.get(), counted.store);
-    let index = last * 8 + 1;
-    (
-        keys,
-        World {
-            store,
-            index,
-            ..world
-        },
-    )
-}
-
-fn book(world: &mut World, user: UserId, desk: DeskId, interval: Interval) -> BookingId {
-    let placement = world.place(desk, interval);
-    let create = Command::CreateBooking {
-        for_user: None,
-        desk,
-        placement,
-    };
-    match world.must(Actor::Member(user), create) {
-        Outcome::Booking(booking) => booking.id,
-        other => panic!("{other:?}"),
-    }
+    (world.store, world.index) = (counted.store, index * 8 + 1);
+    (keys, world)
 }
 
 #[test]
@@ -241,7 +135,7 @@ fn cancel_cost_does_not_grow_with_the_users_waits() {
     // Book outside all waited-for intervals, and then within one of them. No entry was skipped.
     for (day, at) in [(4, 12), (2, 12)] {
         let (mut world, user, _, desk) = waiting_twenty_times();
-        let booking = book(&mut world, user, desk, hour(day, at));
+        let booking = world.book(user, desk, hour(day, at));
         let (keys, world) = keys_read_to_cancel(world, user, booking);
         assert!(keys <= 100, "{keys} keys were read");
         assert_eq!(query::waits_of_user(&world.store, user).len(), 20);
@@ -251,7 +145,7 @@ fn cancel_cost_does_not_grow_with_the_users_waits() {
 #[test]
 fn skipped_wait_is_rechecked_when_its_conflict_is_cancelled() {
     let (mut world, user, space, desk) = waiting_twenty_times();
-    let booking = book(&mut world, user, desk, hour(2, 12));
+    let booking = world.book(user, desk, hour(2, 12));
     let blocks = query::blocks(&world.store, space, None, 1).items;
     let unblock = Command::DeleteBlock {
         space,
@@ -283,30 +177,11 @@ fn waiting_in_many_zones() -> (World, UserId, BookingId) {
         },
     };
     draft.zones = (0..MAX_ZONES).map(zone).collect();
-    let put_hall = Command::PutHall {
-        space,
-        hall: None,
-        draft,
-        expected_version: None,
-        names_seen: Default::default(),
-    };
-    let Outcome::Hall {
-        id: hall, zones, ..
-    } = world.must(Actor::Operator, put_hall)
-    else {
-        panic!("no hall")
-    };
+    let (hall, zones) = world.put_hall(space, None, draft);
     let desks = zones.iter().zip(0_u16..);
     let desks =
         desks.map(|(zone, n)| desk_draft(&format!("Z-{n}"), Some(*zone), Point { x: n, y: 0 }));
-    let put_desks = Command::PutDesks {
-        hall,
-        desks: desks.collect(),
-        names_seen: Default::default(),
-    };
-    let Outcome::Desks(desks) = world.must(Actor::Operator, put_desks) else {
-        panic!("no desks")
-    };
+    let desks = world.put_desks(hall, desks.collect());
     let others: Vec<UserId> = (0..=desks.len())
         .map(|n| world.register(&format!("u{n}")))
         .collect();
@@ -320,31 +195,13 @@ fn waiting_in_many_zones() -> (World, UserId, BookingId) {
         rows: theirs.chain(hers).collect(),
     };
     world.must(Actor::Operator, import);
-    let join = Command::JoinWaitlist {
-        for_user: None,
-        wanted: Wanted {
-            hall,
-            zone: None,
-            desk: None,
-            kind: Default::default(),
-            features: BTreeSet::new(),
-        },
-        placements: ZonePlacements {
-            space: world.place(desk, hour(2, 12)),
-            zones: Vec::new(),
-        },
-        hold: false,
-    };
+    let join = commands::join_waitlist(hall, None, world.place(desk, hour(2, 12)), false);
     world.must(Actor::Member(user), join);
-    let elsewhere = book(&mut world, user, desk, hour(2, 12));
+    let elsewhere = world.book(user, desk, hour(2, 12));
     // A desk is briefly free. The waiting user is not eligible, and another user takes it.
     let first = query::bookings_of_user(&world.store, others[0], None, None, 1, world.now);
-    let cancel = Command::CancelBooking {
-        booking: first.items[0].id,
-        expected_version: None,
-    };
-    world.must(Actor::Operator, cancel);
-    book(&mut world, others[desks.len()], desks[0], hour(2, 12));
+    world.must(Actor::Operator, commands::cancel(first.items[0].id));
+    world.book(others[desks.len()], desks[0], hour(2, 12));
     (world, user, elsewhere)
 }
 
@@ -376,11 +233,6 @@ fn block(
     world.submit(Actor::Operator, command).result
 }
 
-fn largest_value(world: &World) -> usize {
-    let sizes = world.store.iter().map(|(_, value)| value.len());
-    sizes.max().unwrap()
-}
-
 #[test]
 fn largest_blocks_fit_the_store_and_their_number_is_bounded() {
     let (mut world, _, space, _) = ruled();
@@ -392,11 +244,7 @@ fn largest_blocks_fit_the_store_and_their_number_is_bounded() {
     for number in 0..MAX_BLOCKS_PER_DESK as u64 {
         block(&mut world, space, all.clone(), hour(2 + number, 10)).unwrap();
     }
-    assert!(
-        largest_value(&world) <= MAX_VALUE_BYTES,
-        "{}",
-        largest_value(&world)
-    );
+    world.assert_values_fit();
     let full = block(&mut world, space, [desks[0]].into(), hour(2, 12));
     assert_eq!(full, Err(Refusal::Full { max: 32 }));
     let invalid = |world: &mut World, desks, interval| match block(world, space, desks, interval) {
@@ -426,13 +274,7 @@ fn largest_blocks_fit_the_store_and_their_number_is_bounded() {
 fn block_cancels_at_most_the_bookings_it_can_list() {
     let (mut world, user, space, desk) = ruled();
     let row = |n: u64| import_row(user, desk, hour(2 + n / 20, n % 20), 1);
-    let rows: Vec<ImportRow> = (0..=MAX_IN_THE_WAY as u64).map(row).collect();
-    let command = Command::ImportBookings {
-        space,
-        schedule_revision: 1,
-        rows,
-    };
-    world.must(Actor::Operator, command);
+    world.import(space, (0..=MAX_IN_THE_WAY as u64).map(row));
     let week = |last| Interval::new(moment(2, 0), moment(last, 0)).unwrap();
     let Err(Refusal::BookingsInTheWay { bookings, more }) =
         block(&mut world, space, [desk].into(), week(9))
@@ -446,7 +288,7 @@ fn block_cancels_at_most_the_bookings_it_can_list() {
             .all(|pair| pair[0].interval < pair[1].interval)
     );
     assert_eq!(query::totals(&world.store).bookings_cancelled, 0);
-    assert!(largest_value(&world) <= MAX_VALUE_BYTES);
+    world.assert_values_fit();
     let blocked = block(&mut world, space, [desk].into(), week(7));
     let Ok(Outcome::Blocked {
         bookings_cancelled, ..

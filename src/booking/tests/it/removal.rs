@@ -14,7 +14,10 @@ use mesto_booking::{
     },
 };
 
-use crate::world::{World, import_row, moment};
+use crate::{
+    commands,
+    world::{World, import_row, moment},
+};
 
 fn removal(target: Target, cancel_bookings: bool, progress: Progress) -> Command {
     let removal = Removal {
@@ -124,15 +127,7 @@ fn removing_a_hall_cancels_its_bookings_ahead_and_no_others() {
             .iter()
             .zip(&desks)
             .map(|(user, desk)| import_row(*user, *desk, interval, 1));
-        let rows = rows.collect();
-        world.must(
-            Actor::Operator,
-            Command::ImportBookings {
-                space,
-                schedule_revision: 1,
-                rows,
-            },
-        );
+        world.import(space, rows);
     }
     world.now = moment(1, 620);
     let target = Target::Hall(halls[0]);
@@ -177,26 +172,9 @@ fn an_ended_block_of_a_deleted_desk_can_be_removed_while_somebody_waits() {
     world.now = moment(1, 700);
     block(&mut world, space, &desks, hour(2, 600));
     let user = world.register("anna");
-    let wanted = mesto_booking::bookings::waitlist::Wanted {
-        hall,
-        zone: None,
-        desk: Some(desks[1]),
-        features: Default::default(),
-        kind: Default::default(),
-    };
-    let placements = mesto_booking::bookings::waitlist::ZonePlacements {
-        space: world.place(desks[1], hour(2, 600)),
-        zones: Default::default(),
-    };
-    world.must(
-        Actor::Member(user),
-        Command::JoinWaitlist {
-            for_user: None,
-            wanted,
-            placements,
-            hold: false,
-        },
-    );
+    let placement = world.place(desks[1], hour(2, 600));
+    let join = commands::join_waitlist(hall, Some(desks[1]), placement, false);
+    world.must(Actor::Member(user), join);
 
     assert_eq!(
         remove(&mut world, Target::Desk(desks[0])).0,

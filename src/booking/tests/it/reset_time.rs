@@ -8,31 +8,23 @@ use mesto_booking::{
         sso::{Assertion, ProviderSettings, ProviderSignIn, SsoCommand},
     },
     format::Added,
-    ids::UserId,
     instant::DAY_MS,
     query, reset_time,
     secret::TokenHash,
 };
 
-use crate::world::{World, moment};
-
-fn sign_in(user: UserId, token: u8) -> Command {
-    Command::OpenSession {
-        user,
-        credential_version: 1,
-        refresh_token_hash: TokenHash::new([token; 32]),
-        ttl_ms: DAY_MS,
-        label: None,
-        factor: None,
-    }
-}
+use crate::{
+    commands,
+    world::{World, moment},
+};
 
 #[test]
 fn time_reset_caps_lifetimes_from_the_future() {
     let mut world = World::new();
     let now = world.now;
     let user = world.register("anna");
-    world.must(Actor::System, sign_in(user, 1));
+    let sign_in = |token| commands::open_session(user, TokenHash::new([token; 32]));
+    world.must(Actor::System, sign_in(1));
     let unharmed = world.store.clone();
     reset_time(&mut world.store, now);
     assert_eq!(world.store, unharmed);
@@ -49,7 +41,7 @@ fn time_reset_caps_lifetimes_from_the_future() {
     };
     let made = world.submit_as(Actor::Operator, key, b"", invite()).result;
     assert!(matches!(made, Ok(Outcome::Invite(_))));
-    world.must(Actor::System, sign_in(user, 2));
+    world.must(Actor::System, sign_in(2));
 
     reset_time(&mut world.store, now);
     let session = query::session_by_token(&world.store, TokenHash::new([2; 32]));

@@ -6,8 +6,9 @@ use mesto_booking::{
 };
 
 use crate::{
-    guests::{book, hour, office, traces},
-    world::{World, import_row, local_of, moment},
+    commands,
+    guests::{book, office, traces},
+    world::{World, hour, import_row, local_of, moment},
 };
 
 pub(crate) fn keep_for(world: &mut World, guest_days: Option<u16>, booking_days: Option<u16>) {
@@ -47,12 +48,7 @@ fn old_bookings_lose_their_user_in_bounded_steps_and_statistics_stay() {
     // The oldest booking ends last, and must not hold up the others.
     let late = book(&mut world, anna, (desks[1], hour(25, 10)), false).unwrap();
     let rows = (0..250).map(|number| import_row(anna, desks[0], hour(2, number), 1));
-    let import = Command::ImportBookings {
-        space,
-        schedule_revision: 1,
-        rows: rows.collect(),
-    };
-    world.must(Actor::Operator, import);
+    world.import(space, rows);
     let month = Month::of(local_of(moment(2, 0)).date);
     let counted = query::desk_months(&world.store, space, month);
     pass_until(&mut world, moment(48, 0));
@@ -102,11 +98,7 @@ fn an_anonymous_booking_can_be_cancelled_after_the_time_is_set_back() {
     world.now = now;
     for Booking { id, desk, .. } in bookings {
         assert!(query::booking(&world.store, id).unwrap().is_anonymous());
-        let cancel = Command::CancelBooking {
-            booking: id,
-            expected_version: None,
-        };
-        world.must(Actor::Operator, cancel);
+        world.must(Actor::Operator, commands::cancel(id));
         book(&mut world, anna, (desk, hour(2, 10)), desk == desks[1]).unwrap();
     }
 }

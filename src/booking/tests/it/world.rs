@@ -3,24 +3,33 @@
 use mesto_booking::{
     Actor, DedupKey, Envelope, Fingerprint, Instant, Interval, MemoryStore, Outcome, Placement,
     Reply, Stamp, apply,
-    command::{Command, Grid, ImportRow},
+    command::{Command, Grid, ImportRow, MAX_IMPORT_ROWS},
     decode_reply,
-    ids::{DeskId, HallId, SpaceId, UserId, ZoneId},
+    ids::{BookingId, DeskId, HallId, SpaceId, UserId, ZoneId},
     instant::{DAY_MS, MINUTE_MS},
-    query,
+    query::{self, Page},
     secret::PasswordHash,
     spaces::{
-        calendar::{LocalDate, LocalStart, Opening, OpeningHours},
-        layout::{DeskDraft, HallDraft, Plan, Point, Rules, Space, SpaceDetails},
+        calendar::{Closure, LocalDate, LocalStart, Opening, OpeningHours},
+        layout::{DeskDraft, HallDraft, MAX_CLOSURES, Plan, Point, Rules, Space, SpaceDetails},
     },
 };
 
+use crate::commands;
+
+/// The longest value that the store takes, in bytes.
+pub(crate) const MAX_VALUE_BYTES: usize = 7 * 1024;
 /// Day 1 of every scenario, in days since 1970: Monday, 7 October 2024.
 pub(crate) const DAY_ONE: u64 = 20_003;
 
 /// The moment `minutes` after midnight of day `day` (from 1), in UTC.
 pub(crate) fn moment(day: u64, minutes: u64) -> Instant {
     Instant::from_ms((DAY_ONE + day - 1) * DAY_MS + minutes * MINUTE_MS)
+}
+
+/// The hour that starts `hour` hours after midnight of day `day`.
+pub(crate) fn hour(day: u64, hour: u64) -> Interval {
+    Interval::new(moment(day, hour * 60), moment(day, (hour + 1) * 60)).unwrap()
 }
 
 pub(crate) struct World {
@@ -110,11 +119,7 @@ impl World {
     ) -> SpaceId {
         let mut all = space_details(slug);
         details(&mut all);
-        let command = Command::PutSpace {
-            space: None,
-            details: all,
-            expected_revision: None,
-        };
+        let command = commands::put_space(None, all);
         match self.must(Actor::Operator, command) {
             Outcome::Space { id, .. } => id,
             other => panic!("making a space answered {other:?}"),
@@ -122,16 +127,18 @@ impl World {
     }
 
     pub(crate) fn make_hall(&mut self, space: SpaceId, name: &str) -> HallId {
-        let draft = hall_draft(name);
-        let command = Command::PutHall {
-            space,
-            hall: None,
-            draft,
-            expected_version: None,
-            names_seen: Default::default(),
-        };
-        match self.must(Actor::Operator, command) {
-            Outcome::Hall { id, .. } => id,
+        self.put_hall(space, None, hall_draft(name)).0
+    }
+
+    /// Creates or changes a hall, and returns its id and those of its zones.
+    pub(crate) fn put_hall(
+        &mut self,
+        space: SpaceId,
+        hall: Option<HallId>,
+        draft: HallDraft,
+    ) -> (HallId, Vec<ZoneId>) {
+        match self.must(Actor::Operator, commands::put_hall(space, hall, draft)) {
+            Outcome::Hall { id, zones, .. } => (id, zones),
             other => panic!("making a hall answered {other:?}"),
         }
     }
@@ -152,18 +159,52 @@ impl World {
     pub(crate) fn make_desks(&mut self, hall: HallId, labels: &[impl AsRef<str>]) -> Vec<DeskId> {
         let labels = labels.iter().map(AsRef::as_ref).zip(0..);
         let desk = |(label, n): (&str, u16)| desk_draft(label, None, Point { x: n * 10, y: 0 });
-        let desks = labels.map(desk).collect();
-        match self.must(
-            Actor::Operator,
-            Command::PutDesks {
-                hall,
-                desks,
-                names_seen: Default::default(),
-            },
-        ) {
+        self.put_desks(hall, labels.map(desk).collect())
+    }
+
+    pub(crate) fn put_desks(&mut self, hall: HallId, desks: Vec<DeskDraft>) -> Vec<DeskId> {
+        match self.must(Actor::Operator, commands::put_desks(hall, desks)) {
             Outcome::Desks(ids) => ids,
             other => panic!("making desks answered {other:?}"),
         }
+    }
+
+    /// Creates a space with the default rules, one hall and one desk.
+    pub(crate) fn make_one_desk(&mut self) -> (SpaceId, HallId, DeskId) {
+        let space = self.make_space("nevsky", |_| {});
+        let hall = self.make_hall(space, "main");
+        (space, hall, self.make_desks(hall, &["A-1"])[0])
+    }
+
+    /// Books a desk as a member. The booking must succeed.
+    pub(crate) fn book(&mut self, user: UserId, desk: DeskId, interval: Interval) -> BookingId {
+        let command = commands::book(desk, self.place(desk, interval));
+        match self.must(Actor::Member(user), command) {
+            Outcome::Booking(booking) => booking.id,
+            other => panic!("booking answered {other:?}"),
+        }
+    }
+
+    /// Imports bookings in as many entries as they need. Every row must be accepted.
+    pub(crate) fn import(&mut self, space: SpaceId, rows: impl IntoIterator<Item = ImportRow>) {
+        for page in Vec::from_iter(rows).chunks(MAX_IMPORT_ROWS) {
+            match self.must(Actor::Operator, commands::import(space, page.to_vec())) {
+                Outcome::Imported { refused: 0, .. } => {}
+                other => panic!("importing answered {other:?}"),
+            }
+        }
+    }
+
+    /// Returns the length of the longest stored value, in bytes.
+    pub(crate) fn largest_value(&self) -> usize {
+        let lengths = self.store.iter().map(|(_, value)| value.len());
+        lengths.max().unwrap()
+    }
+
+    #[track_caller]
+    pub(crate) fn assert_values_fit(&self) {
+        let largest = self.largest_value();
+        assert!(largest <= MAX_VALUE_BYTES, "a value has {largest} bytes");
     }
 
     /// Returns the placement that a correct proposer computes for an interval, in a space that uses UTC and is always open.
@@ -280,4 +321,27 @@ pub(crate) fn desk_draft(label: &str, zone: Option<ZoneId>, at: Point) -> DeskDr
         zone,
         ..DeskDraft::new(label.parse().unwrap(), at)
     }
+}
+
+/// As many closures as a space may have, each with the longest reason made of this character.
+pub(crate) fn largest_closures(character: &str) -> Vec<Closure> {
+    let closure = |n: u8| Closure {
+        date: LocalDate::new(2025 + u16::from(n / 28), 1, n % 28 + 1).unwrap(),
+        reason: Some(character.repeat(40).parse().unwrap()),
+    };
+    (0u8..).take(MAX_CLOSURES).map(closure).collect()
+}
+
+/// Follows the cursor of a list to its end, and returns the items of all pages.
+pub(crate) fn all_pages<T, C>(page_at: impl Fn(Option<C>) -> Page<T, C>) -> Vec<T> {
+    let Page {
+        mut items,
+        mut next,
+    } = page_at(None);
+    while next.is_some() {
+        let page = page_at(next);
+        items.extend(page.items);
+        next = page.next;
+    }
+    items
 }

@@ -33,9 +33,10 @@ use mesto_booking::{
 };
 
 use crate::{
+    commands,
     properties::model::{Model, is_active},
     properties::steps::{DESKS, Step, Time, USERS, a_step},
-    world::{World, desk_draft, hall_draft, moment},
+    world::{World, all_pages, desk_draft, hall_draft, moment},
 };
 use proptest::prelude::*;
 use std::collections::BTreeMap;
@@ -444,13 +445,7 @@ impl Pair {
                 let old = self.model.zones.remove(&self.zone).unwrap_or_default();
                 self.model.spaces[0].3 += u32::from(old != *rules);
                 self.model.zones.insert(self.zone, rules.clone());
-                self.manage(Command::PutHall {
-                    space: desk.space,
-                    hall: Some(desk.hall),
-                    draft,
-                    expected_version: None,
-                    names_seen: Default::default(),
-                });
+                self.manage(commands::put_hall(desk.space, Some(desk.hall), draft));
             }
             Step::Block { desk, time, cancel } => self.block(desk, time, cancel),
             Step::Unblock { block } => {
@@ -474,11 +469,7 @@ impl Pair {
                 let id = known.0;
                 let mut details = query::space(&self.world.store, id).unwrap().details;
                 (details.open, details.rules) = (open, rules);
-                self.manage(Command::PutSpace {
-                    space: Some(id),
-                    details,
-                    expected_revision: None,
-                });
+                self.manage(commands::put_space(Some(id), details));
             }
             _ => unreachable!("other steps are taken elsewhere"),
         }
@@ -637,16 +628,10 @@ impl Pair {
                     .map(|b| b.id)
                     .collect();
                 expected.reverse();
-                let (mut listed, mut before) = (Vec::new(), None);
-                loop {
-                    let page =
-                        query::bookings_of_user(&self.world.store, *user, status, before, 3, now);
-                    listed.extend(page.items.iter().map(|booking| booking.id));
-                    before = page.next;
-                    if before.is_none() {
-                        break;
-                    }
-                }
+                let page = |before| {
+                    query::bookings_of_user(&self.world.store, *user, status, before, 3, now)
+                };
+                let listed: Vec<_> = all_pages(page).iter().map(|booking| booking.id).collect();
                 assert_eq!(listed, expected, "{status:?}");
             }
         }
@@ -658,29 +643,12 @@ fn make_zone(world: &mut World, desk: DeskId) -> ZoneId {
     let desk = query::desk(&world.store, desk).unwrap();
     let mut draft = hall_draft("main");
     draft.zones = vec![zone_draft(None, ZoneRules::default())];
-    let put = Command::PutHall {
-        space: desk.space,
-        hall: Some(desk.hall),
-        draft,
-        expected_version: None,
-        names_seen: Default::default(),
-    };
-    let Outcome::Hall { zones, .. } = world.must(Actor::Operator, put) else {
-        panic!("no zone")
-    };
+    let (_, zones) = world.put_hall(desk.space, Some(desk.hall), draft);
     let draft = DeskDraft {
         id: Some(desk.id),
         ..desk_draft(desk.label.as_str(), Some(zones[0]), desk.at)
     };
-    let (hall, desks) = (desk.hall, vec![draft]);
-    world.must(
-        Actor::Operator,
-        Command::PutDesks {
-            hall,
-            desks,
-            names_seen: Default::default(),
-        },
-    );
+    world.put_desks(desk.hall, vec![draft]);
     zones[0]
 }
 

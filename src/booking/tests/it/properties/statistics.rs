@@ -1,9 +1,8 @@
 //! A naive recount of the statistics from the bookings, minute by minute.
 
 use mesto_booking::{
-    Actor, Interval, MemoryStore,
+    Interval, MemoryStore,
     bookings::booking::Booking,
-    command::Command,
     ids::{DeskId, SpaceId},
     query,
     statistics::{Counts, Month},
@@ -79,12 +78,7 @@ fn partial_hours_count_in_part() {
     let (desk, user) = (world.make_desks(hall, &["A-1"])[0], world.register("anna"));
     // From half past eleven in the evening to a quarter past one.
     let night = Interval::new(moment(2, 23 * 60 + 30), moment(3, 75)).expect("it ends later");
-    let import = Command::ImportBookings {
-        space,
-        schedule_revision: 1,
-        rows: vec![import_row(user, desk, night, 1)],
-    };
-    world.must(Actor::Operator, import);
+    world.import(space, [import_row(user, desk, night, 1)]);
     let bookings = query::bookings_of_user(&world.store, user, None, None, 9, world.now);
     assert_eq!(bookings.items.len(), 1);
     check(&world.store, &bookings.items);

@@ -6,10 +6,7 @@
 
 use mesto_booking::{
     Actor, Instant, Interval, Outcome, Refusal,
-    bookings::{
-        booking::BookingStatus,
-        waitlist::{HOLD_MS, Wanted, ZonePlacements},
-    },
+    bookings::{booking::BookingStatus, waitlist::HOLD_MS},
     command::Command,
     ids::{BookingId, DeskId, HallId, SpaceId, UserId, WaitId},
     instant::MINUTE_MS,
@@ -17,11 +14,12 @@ use mesto_booking::{
 };
 
 use crate::{
+    commands,
     properties::model::MAX_LATE_MS,
     world::{World, moment},
 };
 use proptest::prelude::*;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 const USERS: usize = 5;
 const DESKS: usize = 2;
@@ -389,11 +387,7 @@ impl Pair {
                 let (user, desk, interval) =
                     (self.users[user], self.model.desks[desk], interval(time));
                 let placement = self.world.place(desk, interval);
-                let command = Command::CreateBooking {
-                    for_user: None,
-                    desk,
-                    placement,
-                };
+                let command = commands::book(desk, placement);
                 let expected = self.model.book(user, desk, interval);
                 ("booked", expected, self.submit(user, command).is_ok())
             }
@@ -401,10 +395,7 @@ impl Pair {
                 let Some(sits) = nth(&self.model.bookings, booking) else {
                     return;
                 };
-                let command = Command::CancelBooking {
-                    booking: self.booking_id(sits),
-                    expected_version: None,
-                };
+                let command = commands::cancel(self.booking_id(sits));
                 let expected = self.model.cancel(sits);
                 (
                     "cancelled",
@@ -476,21 +467,8 @@ impl Pair {
         };
         let (user, interval) = (self.users[user], interval(time));
         let desk = desk.map(|desk| self.model.desks[desk]);
-        let command = Command::JoinWaitlist {
-            for_user: None,
-            wanted: Wanted {
-                hall: self.hall,
-                zone: None,
-                desk,
-                kind: Default::default(),
-                features: BTreeSet::new(),
-            },
-            placements: ZonePlacements {
-                space: self.world.place(self.model.desks[0], interval),
-                zones: Vec::new(),
-            },
-            hold,
-        };
+        let placement = self.world.place(self.model.desks[0], interval);
+        let command = commands::join_waitlist(self.hall, desk, placement, hold);
         let answer = self.submit(user, command);
         let id = match &answer {
             Ok(Outcome::Waiting(wait)) => wait.id,

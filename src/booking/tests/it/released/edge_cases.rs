@@ -1,7 +1,7 @@
 //! Histories for a trace that no scenario script has: bytes that are no command, and texts and counts at their limits.
 
 use mesto_booking::{
-    Actor, DedupKey, Envelope, Fingerprint, Interval,
+    Actor, DedupKey,
     bookings::bulk_cancel::BulkCancel,
     codec,
     command::{Command, MAX_COMMAND_BYTES},
@@ -15,8 +15,9 @@ use mesto_booking::{
 };
 
 use crate::{
+    commands,
     golden::password,
-    world::{World, desk_draft, hall_draft, import_row, moment, space_details},
+    world::{World, desk_draft, hall_draft, hour, import_row, moment, space_details},
 };
 
 /// Stands for the text under test, which the text types may refuse to hold.
@@ -31,14 +32,8 @@ pub(super) fn worlds() -> [(String, World); 3] {
 }
 
 fn envelope(world: &World, command: Command) -> Vec<u8> {
-    let envelope = Envelope {
-        dedup: DedupKey::Client(u128::from(world.index).to_be_bytes()),
-        fingerprint: Fingerprint::of(&[]),
-        actor: Actor::Operator,
-        command,
-        draw: None,
-    };
-    envelope.encode()
+    let dedup = DedupKey::Client(u128::from(world.index).to_be_bytes());
+    commands::encode(dedup, Actor::Operator, command)
 }
 
 /// Puts the codec's header for a format in front of bytes that have none.
@@ -78,7 +73,6 @@ fn texts() -> World {
     let space = world.make_space("nevsky", |_| {});
     let hall = world.make_hall(space, "main");
     let desks = world.make_desks(hall, &["A-1"]);
-    let hour = |n: u64| Interval::new(moment(2, n * 60), moment(2, n * 60 + 60)).unwrap();
 
     try_texts(&mut world, DisplayName::MAX_CHARS, |n| {
         Command::RegisterUser {
@@ -105,18 +99,13 @@ fn texts() -> World {
             factor: None,
         }
     });
-    try_texts(&mut world, Label::MAX_CHARS, |_| Command::PutDesks {
-        hall,
-        desks: vec![desk_draft(PLACEHOLDER, None, Point { x: 50, y: 50 })],
-        names_seen: Default::default(),
+    try_texts(&mut world, Label::MAX_CHARS, |_| {
+        commands::put_desks(
+            hall,
+            vec![desk_draft(PLACEHOLDER, None, Point { x: 50, y: 50 })],
+        )
     });
-    let put_hall = |draft| Command::PutHall {
-        space,
-        hall: None,
-        draft,
-        expected_version: None,
-        names_seen: Default::default(),
-    };
+    let put_hall = |draft| commands::put_hall(space, None, draft);
     try_texts(&mut world, Name::MAX_CHARS, |_| {
         put_hall(hall_draft(PLACEHOLDER))
     });
@@ -131,17 +120,13 @@ fn texts() -> World {
     try_texts(&mut world, Name::MAX_CHARS, |n| {
         let mut details = space_details(&format!("space-{n}"));
         details.name = PLACEHOLDER.parse().unwrap();
-        Command::PutSpace {
-            space: None,
-            details,
-            expected_revision: None,
-        }
+        commands::put_space(None, details)
     });
     try_texts(&mut world, Reason::MAX_CHARS, |n| Command::CreateBlock {
         space,
         block: BlockDraft {
             desks: desks.iter().copied().collect(),
-            interval: hour(n.into()),
+            interval: hour(2, n.into()),
             reason: PLACEHOLDER.parse().ok(),
         },
         cancel_bookings: false,
@@ -149,7 +134,7 @@ fn texts() -> World {
     try_texts(&mut world, Notice::MAX_CHARS, |n| Command::BulkCancel {
         space,
         bulk_cancel: BulkCancel {
-            interval: hour(n.into()),
+            interval: hour(2, n.into()),
             hall: None,
             zone: None,
             desks: [].into(),
@@ -204,28 +189,17 @@ fn counts() -> World {
         });
     });
     let hall = world.make_hall(space, "hall 0");
-    let put_hall = |number: usize| Command::PutHall {
-        space,
-        hall: None,
-        draft: hall_draft(&format!("hall {number}")),
-        expected_version: None,
-        names_seen: Default::default(),
-    };
+    let put_hall =
+        |number: usize| commands::put_hall(space, None, hall_draft(&format!("hall {number}")));
     for number in 0..=MAX_HALLS_PER_SPACE {
         world.submit(Actor::Operator, put_hall(number));
     }
 
     let labels: Vec<String> = (0..40).map(|number| format!("a-{number}")).collect();
     let desks = world.make_desks(hall, &labels);
-    let hour = Interval::new(moment(2, 600), moment(2, 660)).unwrap();
-    let rows = labels.iter().zip(desks);
-    let rows = rows.map(|(name, desk)| import_row(world.register(name), desk, hour, 1));
-    let import = Command::ImportBookings {
-        space,
-        schedule_revision: 1,
-        rows: rows.collect(),
-    };
-    world.must(Actor::Operator, import);
+    let row = |(name, desk): (&String, _)| import_row(world.register(name), desk, hour(2, 10), 1);
+    let rows: Vec<_> = labels.iter().zip(desks).map(row).collect();
+    world.import(space, rows);
     world.now = moment(2, 605);
     for _ in 0..2 {
         world.submit(Actor::Operator, put_hall(0));

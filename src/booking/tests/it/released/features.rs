@@ -29,10 +29,11 @@ use mesto_booking::{
 };
 
 use crate::{
+    commands,
     golden::{password, sso::settings},
-    guests::{book, hour, office},
+    guests::{book, office},
     retention::{keep_for, pass_until},
-    world::{World, desk_draft, import_row, moment},
+    world::{World, desk_draft, hour, import_row, moment},
 };
 
 pub(super) fn worlds() -> [(String, World); 8] {
@@ -50,11 +51,7 @@ pub(super) fn worlds() -> [(String, World); 8] {
 }
 
 fn try_booking(world: &mut World, user: UserId, desk: DeskId, interval: Interval) {
-    let command = Command::CreateBooking {
-        for_user: None,
-        desk,
-        placement: world.place(desk, interval),
-    };
+    let command = commands::book(desk, world.place(desk, interval));
     world.submit(Actor::Member(user), command);
 }
 
@@ -186,14 +183,8 @@ fn rooms() -> World {
         ("R-2", DeskKind::Room),
         ("P-1", DeskKind::Parking),
     ];
-    let put = Command::PutDesks {
-        hall: query::desk(&world.store, desks[0]).unwrap().hall,
-        desks: kinds.map(draft).into(),
-        names_seen: Added(None),
-    };
-    let Outcome::Desks(others) = world.must(Actor::Operator, put) else {
-        panic!("another outcome")
-    };
+    let hall = query::desk(&world.store, desks[0]).unwrap().hall;
+    let others = world.put_desks(hall, kinds.map(draft).into());
     for desk in desks.iter().chain(&others) {
         try_booking(&mut world, anna, *desk, hour(1, 9));
     }

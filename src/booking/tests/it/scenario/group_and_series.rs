@@ -1,7 +1,7 @@
 //! Scenario commands for groups and series, and tests of the largest of each.
 
 use mesto_booking::{
-    Actor, DedupKey, Envelope, Fingerprint, Interval, Outcome, Placement, Refusal,
+    Actor, DedupKey, Interval, Outcome, Placement, Refusal,
     bookings::{
         group_and_series::{MAX_OCCURRENCES, MAX_SEATS, Seat},
         recurrence::{Frequency, Recurrence, Weekdays},
@@ -19,8 +19,9 @@ use mesto_booking::{
 };
 
 use crate::{
+    commands,
     scenario::story::{Line, Story, email},
-    world::{World, desk_draft, hall_draft, moment},
+    world::{MAX_VALUE_BYTES, World, desk_draft, hall_draft, hour, moment},
 };
 
 impl Story {
@@ -128,14 +129,8 @@ pub(crate) fn daily(occurrences: &[Placement]) -> Recurrence {
     }
 }
 
-/// The longest value that the store takes, in bytes.
-const MAX_VALUE_BYTES: usize = 7 * 1024;
 /// An index that no log will reach for long, so that ids and indexes have as many bytes as they can.
 const LATE: u64 = (1 << 47) - 9;
-
-fn largest_value(world: &World) -> usize {
-    world.store.iter().map(|(_, v)| v.len()).max().unwrap()
-}
 
 /// A space with a zone, so that bookings name one, and as many desks and users as the largest group has.
 fn large() -> (World, Vec<DeskId>, Vec<Email>) {
@@ -159,40 +154,14 @@ fn large() -> (World, Vec<DeskId>, Vec<Email>) {
         kind: "quiet".parse().unwrap(),
         rules: ZoneRules::default(),
     }];
-    let hall = Command::PutHall {
-        space,
-        hall: None,
-        draft,
-        expected_version: None,
-        names_seen: Default::default(),
-    };
-    let Outcome::Hall {
-        id: hall, zones, ..
-    } = world.must(Actor::Operator, hall)
-    else {
-        panic!("no hall")
-    };
+    let (hall, zones) = world.put_hall(space, None, draft);
     let desk = |n: usize| desk_draft(&format!("A-{n}"), Some(zones[0]), Point { x: 0, y: 0 });
-    let desks = (0..MAX_SEATS).map(desk).collect();
-    let Outcome::Desks(desks) = world.must(
-        Actor::Operator,
-        Command::PutDesks {
-            hall,
-            desks,
-            names_seen: Default::default(),
-        },
-    ) else {
-        panic!("no desks")
-    };
+    let desks = world.put_desks(hall, (0..MAX_SEATS).map(desk).collect());
     (world, desks, emails)
 }
 
-fn hour(day: u64) -> Interval {
-    Interval::new(moment(day, 600), moment(day, 660)).unwrap()
-}
-
 fn series(world: &World, desk: DeskId) -> Command {
-    let occurrence = |n: usize| world.place(desk, hour(2 + n as u64));
+    let occurrence = |n: usize| world.place(desk, hour(2 + n as u64, 10));
     let occurrences: Vec<Placement> = (0..MAX_OCCURRENCES).map(occurrence).collect();
     Command::CreateSeries {
         for_user: None,
@@ -206,7 +175,7 @@ fn group(world: &World, desks: &[DeskId], emails: &[Email]) -> Command {
     let seat = |(desk, email): (&DeskId, &Email)| Seat {
         desk: *desk,
         guest: Some(email.clone()),
-        placement: world.place(*desk, hour(2)),
+        placement: world.place(*desk, hour(2, 10)),
     };
     Command::CreateGroup {
         seats: desks.iter().zip(emails).map(seat).collect(),
@@ -214,14 +183,8 @@ fn group(world: &World, desks: &[DeskId], emails: &[Email]) -> Command {
 }
 
 fn fits_a_command(actor: Actor, command: &Command) {
-    let envelope = Envelope {
-        dedup: DedupKey::Client([255; 16]),
-        fingerprint: Fingerprint::of(&[]),
-        actor,
-        command: command.clone(),
-        draw: None,
-    };
-    assert!(envelope.encode().len() <= MAX_COMMAND_BYTES / 8);
+    let bytes = commands::encode(DedupKey::Client([255; 16]), actor, command.clone());
+    assert!(bytes.len() <= MAX_COMMAND_BYTES / 8);
 }
 
 #[test]
@@ -258,15 +221,11 @@ fn largest_group_and_series_and_their_replies_fit_the_store() {
     );
     let (series, from) = (made.id, None);
     world.must(anna, Command::CancelSeries { series, from });
+    world.assert_values_fit();
     assert!(
-        largest_value(&world) <= MAX_VALUE_BYTES,
+        world.largest_value() > MAX_VALUE_BYTES * 3 / 4,
         "{}",
-        largest_value(&world)
-    );
-    assert!(
-        largest_value(&world) > MAX_VALUE_BYTES * 3 / 4,
-        "{}",
-        largest_value(&world)
+        world.largest_value()
     );
 }
 
@@ -314,9 +273,5 @@ fn conflicts_fit_the_store(character: &str, with_reason: usize) {
     let command = series(&world, desks[5]);
     assert_eq!(reasons(&mut world, command), (MAX_OCCURRENCES, with_reason));
     assert_eq!(reasons(&mut world, group), (MAX_SEATS, MAX_SEATS));
-    assert!(
-        largest_value(&world) <= MAX_VALUE_BYTES,
-        "{}",
-        largest_value(&world)
-    );
+    world.assert_values_fit();
 }

@@ -12,6 +12,7 @@ use mesto_booking::{
 };
 
 use crate::{
+    commands,
     scenario::story::{Line, Story},
     world::{desk_draft, hall_draft, space_details},
 };
@@ -166,11 +167,7 @@ impl Story {
             draft.features = line.names("features").collect();
             draft
         };
-        Command::PutDesks {
-            hall,
-            desks: labels.iter().zip(1..).map(desk).collect(),
-            names_seen: Default::default(),
-        }
+        commands::put_desks(hall, labels.iter().zip(1..).map(desk).collect())
     }
 }
 
