@@ -12,6 +12,7 @@ use mesto_booking::{
         BrandingChange, Color,
         image::{ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, PENDING_MS},
     },
+    cluster_config::ConfigChange,
     command::MoveTo,
     data_key::{DataKeyId, Wrappable, Wrapped},
     format::{Added, Since},
@@ -24,6 +25,7 @@ use mesto_booking::{
     spaces::{
         desk_kind::DeskKind,
         layout::Point,
+        recount::Step,
         removal::{Progress, Removal, Target},
     },
 };
@@ -36,7 +38,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 8] {
+pub(super) fn worlds() -> [(String, World); 9] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -46,6 +48,7 @@ pub(super) fn worlds() -> [(String, World); 8] {
         ("imports", imports()),
         ("images", images()),
         ("single sign-on", single_sign_on()),
+        ("configuration, undo and recount", undo_and_recount()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }
@@ -423,5 +426,38 @@ fn single_sign_on() -> World {
     world.submit(Actor::Operator, delete());
     world.must(Actor::Operator, passwords(true));
     world.must(Actor::Operator, delete());
+    world
+}
+
+fn undo_and_recount() -> World {
+    let mut world = World::new();
+    let change = ConfigChange {
+        values: [("mail.from".to_owned(), Some("1".to_owned()))].into(),
+        ..ConfigChange::default()
+    };
+    world.must(Actor::Operator, change.into());
+
+    let (space, _, desk) = world.make_one_desk();
+    let (user, interval) = (world.register("anna"), hour(2, 10));
+    let booking = world.book(user, desk, interval);
+    world.must(Actor::Member(user), commands::cancel(booking));
+    let placement = world.place(desk, interval);
+    let restore = Command::RestoreBooking {
+        since: Since,
+        booking,
+        placement,
+        placed_from: 2,
+    };
+    world.must(Actor::Member(user), restore);
+
+    let mut details = query::space(&world.store, space).unwrap().details;
+    details.time_zone = "Asia/Tokyo".parse().unwrap();
+    world.must(Actor::Operator, commands::put_space(Some(space), details));
+    let step = Step {
+        from: query::recounts(&world.store, 1)[0],
+        reached: None,
+        starts: vec![(booking, interval.starts(), placement.local)],
+    };
+    world.must(Actor::System, Command::Recount { since: Since, step });
     world
 }

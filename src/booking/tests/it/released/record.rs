@@ -1,10 +1,11 @@
 //! Records the trace of a new release. Run it on the released commit:
 //!
 //! ```sh
-//! cargo test -p mesto-booking --test it released::record -- --ignored --nocapture
+//! cargo test -p mesto-booking --test it released::record -- --nocapture
 //! ```
 //!
-//! It records only the newest format of the build, and writes below `target/`, so it cannot replace a pinned trace.
+//! It records only the newest format of the build, and writes below `target/`, so it cannot replace a pinned trace. It runs with
+//! the other tests, so that a new command cannot lack a history until the release.
 
 use super::coverage::Variants;
 use super::trace::{self, History};
@@ -24,7 +25,6 @@ const RANDOM_HISTORIES: usize = 30;
 const STEPS_PER_HISTORY: usize = 80;
 
 #[test]
-#[ignore = "a tool for pinning a release"]
 fn record_the_trace_of_this_build() {
     let worlds = scenarios()
         .into_iter()
