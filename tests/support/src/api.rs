@@ -2,15 +2,22 @@
 
 use std::time::Duration;
 
+use anyhow::{Context as _, ensure};
 use futures_util::StreamExt;
-use reqwest::{Method, StatusCode};
+use reqwest::{Method, RequestBuilder, StatusCode};
 use serde_json::{Value, json};
 
-use super::processes::{Cluster, OPERATOR};
+use super::processes::{Cluster, OPERATOR, must};
+
+/// A node's answer is false. A fault may excuse a missing answer, but never a false one.
+#[derive(Debug, thiserror::Error)]
+#[error("{0}")]
+pub struct WrongAnswer(pub String);
 
 /// A signed-in person.
 #[derive(Clone)]
 pub struct Person {
+    pub id: String,
     pub email: String,
     pub token: String,
 }
@@ -37,15 +44,51 @@ pub struct Cell {
 
 pub const PASSWORD: &str = "a-password-of-a-test";
 
-async fn read(response: reqwest::Response) -> Response {
-    let status = response.status();
-    Response {
-        status,
-        body: response.json().await.unwrap_or(Value::Null),
+/// The API of one node. A task can keep it while the cluster changes.
+#[derive(Clone)]
+pub struct Endpoint {
+    http: reqwest::Client,
+    url: String,
+}
+
+impl Endpoint {
+    /// Builds a request for `path` below `/api/v1`, with a bearer token and an idempotency key.
+    pub fn request(
+        &self,
+        method: Method,
+        path: &str,
+        token: Option<&str>,
+        key: Option<&str>,
+        body: Option<&Value>,
+    ) -> RequestBuilder {
+        let mut request = self.http.request(method, format!("{}{path}", self.url));
+        if let Some(token) = token {
+            request = request.bearer_auth(token);
+        }
+        if let Some(key) = key {
+            request = request.header("Idempotency-Key", key);
+        }
+        if let Some(body) = body {
+            request = request.json(body);
+        }
+        request
     }
 }
 
 impl Cluster {
+    pub fn endpoint(&self, id: u64) -> Endpoint {
+        Endpoint {
+            http: self.http.clone(),
+            url: self.url(id, "/api/v1"),
+        }
+    }
+
+    /// The endpoints of the running nodes.
+    pub fn endpoints(&self) -> Vec<Endpoint> {
+        let running = self.running().into_iter();
+        running.map(|id| self.endpoint(id)).collect()
+    }
+
     /// One request to node `id`. `Err` is a failed connection.
     pub async fn call(
         &self,
@@ -56,19 +99,12 @@ impl Cluster {
         key: Option<&str>,
         body: Option<&Value>,
     ) -> Result<Response, reqwest::Error> {
-        let mut request = self
-            .http
-            .request(method, self.url(id, &format!("/api/v1{path}")));
-        if let Some(token) = token {
-            request = request.bearer_auth(token);
-        }
-        if let Some(key) = key {
-            request = request.header("Idempotency-Key", key);
-        }
-        if let Some(body) = body {
-            request = request.json(body);
-        }
-        Ok(read(request.send().await?).await)
+        let request = self.endpoint(id).request(method, path, token, key, body);
+        let response = request.send().await?;
+        Ok(Response {
+            status: response.status(),
+            body: response.json().await.unwrap_or(Value::Null),
+        })
     }
 
     pub async fn get(&self, id: u64, path: &str, token: &str) -> Response {
@@ -83,27 +119,38 @@ impl Cluster {
             .expect("the node answers")
     }
 
+    /// Posts `body`, demands 201, and returns the response's body.
+    async fn create(
+        &self,
+        id: u64,
+        path: &str,
+        token: Option<&str>,
+        body: &Value,
+    ) -> anyhow::Result<Value> {
+        let made = self.call(id, Method::POST, path, token, None, Some(body));
+        let made = made.await?;
+        ensure!(made.status == 201, "{path}: {made:?}");
+        Ok(made.body)
+    }
+
     /// Registers a person on one node and signs them in on another.
-    pub async fn person(&self, name: &str) -> Person {
+    pub async fn try_person(&self, name: &str) -> anyhow::Result<Person> {
         let ids = self.ids();
         let email = format!("{name}@example.org");
         let account = json!({ "email": email, "password": PASSWORD });
-        let made = self
-            .call(ids[0], Method::POST, "/users", None, None, Some(&account))
-            .await
-            .expect("a response");
-        assert_eq!(made.status, 201, "{made:?}");
+        let user = self.create(ids[0], "/users", None, &account).await?;
         let other = ids[ids.len() - 1];
-        let session = self
-            .call(other, Method::POST, "/sessions", None, None, Some(&account))
-            .await
-            .expect("a response");
-        assert_eq!(session.status, 201, "{session:?}");
-        let token = session.body["access_token"]
-            .as_str()
-            .expect("a token")
-            .to_owned();
-        Person { email, token }
+        let session = self.create(other, "/sessions", None, &account).await?;
+        let text = |value: &Value| value.as_str().map(str::to_owned);
+        Ok(Person {
+            id: text(&user["id"]).context("a user has an id")?,
+            email,
+            token: text(&session["access_token"]).context("a session has a token")?,
+        })
+    }
+
+    pub async fn person(&self, name: &str) -> Person {
+        must(self.try_person(name).await)
     }
 
     /// Registers some at a time: a node hashes few passwords at once, and each takes long where nothing is optimised.
@@ -116,10 +163,11 @@ impl Cluster {
             .await
     }
 
-    /// Makes a space that is open day and night, with `desks` desks in one hall, bookable a year ahead.
-    pub async fn space(&self, slug: &str, desks: usize) {
+    /// Makes a space that is open day and night in UTC, with `count` desks in one hall, bookable a year ahead. Returns the
+    /// ids of the desks.
+    pub async fn try_space(&self, slug: &str, count: usize) -> anyhow::Result<Vec<String>> {
         let all_day = json!([["00:00", "24:00"]]);
-        let desks: Vec<Value> = (0..desks)
+        let desks: Vec<Value> = (0..count)
             .map(|number| json!({ "label": format!("D-{number}"), "x": number % 40, "y": number / 40 }))
             .collect();
         let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
@@ -132,10 +180,18 @@ impl Cluster {
             "rules": { "days_ahead": 366 },
             "halls": [{ "name": "Hall", "plan": { "width": 100, "height": 100 }, "desks": desks }],
         });
-        let made = self
-            .post(self.ids()[0], "/admin/spaces", OPERATOR, &space)
-            .await;
-        assert!(made.status.is_success(), "{made:?}");
+        let made = self.create(self.ids()[0], "/admin/spaces", Some(OPERATOR), &space);
+        let made = made.await?;
+        let desks = made["halls"][0]["desks"].as_array().into_iter().flatten();
+        let ids: Vec<String> = desks
+            .filter_map(|desk| desk["id"].as_str().map(str::to_owned))
+            .collect();
+        ensure!(ids.len() == count, "the space has {} desks", ids.len());
+        Ok(ids)
+    }
+
+    pub async fn space(&self, slug: &str, desks: usize) {
+        must(self.try_space(slug, desks).await);
     }
 
     /// Free cells of a space on one day, `days` days from tomorrow: none of them begins while a test runs, not at midnight either.

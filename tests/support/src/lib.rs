@@ -6,7 +6,13 @@
 pub mod api;
 pub mod checker;
 #[cfg(feature = "nodes")]
+pub mod faketime;
+#[cfg(feature = "nodes")]
+pub mod folders;
+#[cfg(feature = "nodes")]
 pub mod harness;
 #[cfg(feature = "nodes")]
 pub mod processes;
 pub mod rng;
+#[cfg(feature = "nodes")]
+pub mod waits;

@@ -1,4 +1,7 @@
-//! Starting, killing and looking at the processes of a cluster.
+//! Configures, starts, signals and kills the processes of a cluster.
+//!
+//! A method that depends on the nodes' behaviour has a `try_` form, which returns an error where the plain form panics.
+//! A failure of the machine or a mistake in the test always panics.
 
 use std::fs;
 use std::net::TcpListener;
@@ -6,27 +9,52 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use serde_json::Value;
+use anyhow::{Context as _, Result, ensure};
+use parking_lot::Mutex;
 use tempfile::TempDir;
+
+use crate::waits::Limits;
 
 const SECRET: &str = "the-cluster-secret-of-a-test-0123456789";
 pub const OPERATOR: &str = "the-operator-token-of-a-test-0123456789";
 
-/// A cluster whose nodes are processes.
+/// A cluster whose nodes are processes. Dropping it kills them.
 pub struct Cluster {
-    folder: TempDir,
+    folder: PathBuf,
+    /// Removes the folder on drop, if the cluster created it.
+    temporary: Option<TempDir>,
     binary: PathBuf,
     nodes: Vec<NodeProcess>,
     pub http: reqwest::Client,
+    pub limits: Limits,
+    /// A library that each node loads before all others.
+    pub preload: Option<PathBuf>,
 }
 
 struct NodeProcess {
     id: u64,
     http: u16,
     peer: u16,
-    child: Option<Child>,
+    peer_listen: Option<u16>,
+    /// The data directory, relative to the cluster's folder.
+    data: String,
+    child: Option<Mutex<Child>>,
+}
+
+impl NodeProcess {
+    /// The node's table in the configuration.
+    fn entry(&self) -> String {
+        let mut entry = format!(
+            "[[nodes]]\nid = {}\nhttp = \"127.0.0.1:{}\"\npeer = \"127.0.0.1:{}\"\ndata = \"{}\"\n",
+            self.id, self.http, self.peer, self.data
+        );
+        if let Some(port) = self.peer_listen {
+            entry += &format!("peer_listen = \"127.0.0.1:{port}\"\n");
+        }
+        entry
+    }
 }
 
 impl Cluster {
@@ -36,23 +64,20 @@ impl Cluster {
         cluster.begin().await
     }
 
-    /// Writes the configuration of `size` nodes, and starts none.
+    /// Writes the configuration of `size` nodes to a temporary folder, and starts none.
     pub fn prepare(size: u64, raft: &str) -> Self {
         let folder = TempDir::new().expect("a temporary folder");
-        let ports = free_ports(usize::try_from(size * 2).expect("a few"));
-        let mut config = format!("[raft]\n{raft}\n");
-        let mut nodes = Vec::new();
-        for (id, ports) in (1..=size).zip(ports.chunks_exact(2)) {
-            let (http, peer) = (ports[0], ports[1]);
-            config += &Self::entry(id, http, peer);
-            nodes.push(NodeProcess {
-                id,
-                http,
-                peer,
-                child: None,
-            });
+        let mut cluster = Self::empty(folder.path(), &format!("[raft]\n{raft}\n"), built_binary());
+        cluster.temporary = Some(folder);
+        for _ in 0..size {
+            cluster.extend();
         }
-        fs::write(folder.path().join("cluster.toml"), config).expect("the folder is writable");
+        cluster
+    }
+
+    /// Creates a cluster without nodes. Its configuration begins with `settings`, and its files stay in `folder`.
+    pub fn empty(folder: &Path, settings: &str, binary: PathBuf) -> Self {
+        fs::write(folder.join("cluster.toml"), settings).expect("the folder is writable");
         // This fails only if a provider is installed already.
         let _ = rustls::crypto::ring::default_provider().install_default();
         let http = reqwest::Client::builder()
@@ -62,122 +87,139 @@ impl Cluster {
             .build()
             .expect("an HTTP client");
         Self {
-            folder,
-            binary: built_binary(),
-            nodes,
+            folder: folder.to_owned(),
+            temporary: None,
+            binary,
+            nodes: Vec::new(),
             http,
+            limits: Limits::default(),
+            preload: None,
         }
+    }
+
+    /// Returns an id above those of all nodes.
+    pub fn next_id(&self) -> u64 {
+        self.nodes.iter().map(|node| node.id).max().unwrap_or(0) + 1
     }
 
     /// Adds a machine to the configuration, without starting it or making it a member. Returns its node id.
     pub fn extend(&mut self) -> u64 {
-        let id = self.nodes.iter().map(|node| node.id).max().unwrap_or(0) + 1;
-        let ports = free_ports(2);
-        let config = fs::read_to_string(self.config()).expect("it was written before");
-        let entry = Self::entry(id, ports[0], ports[1]);
-        fs::write(self.config(), config + &entry).expect("the folder is writable");
-        self.nodes.push(NodeProcess {
-            id,
-            http: ports[0],
-            peer: ports[1],
-            child: None,
-        });
+        let id = self.next_id();
+        self.configure(id, format!("node-{id}"), None);
         id
+    }
+
+    /// Adds node `id` to the configuration, with `data` as its directory below the cluster's folder. With `peer_listen`
+    /// the node listens on that port, and leaves its peer address to a proxy.
+    pub fn configure(&mut self, id: u64, data: String, peer_listen: Option<u16>) {
+        let node = NodeProcess {
+            id,
+            http: free_port(),
+            peer: free_port(),
+            peer_listen,
+            data,
+            child: None,
+        };
+        self.edit_config(|config| config + &node.entry());
+        self.nodes.push(node);
+    }
+
+    /// Takes a stopped node out of the configuration. Its log stays.
+    pub fn forget(&mut self, id: u64) {
+        assert!(!self.runs(id), "node {id} still runs");
+        self.edit_config(|config| config.replace(&self.node(id).entry(), ""));
+        self.nodes.retain(|node| node.id != id);
     }
 
     /// Gives a stopped node another peer port in the configuration.
     pub fn move_peer_port(&mut self, id: u64) {
         let (_, old) = self.addresses(id);
-        let node = self.nodes.iter_mut().find(|node| node.id == id);
-        node.expect("a node of this cluster").peer = free_ports(1)[0];
-        let config = fs::read_to_string(self.config()).expect("it was written before");
-        let config = config.replace(&old, &self.addresses(id).1);
-        fs::write(self.config(), config).expect("the folder is writable");
+        self.node_mut(id).peer = free_port();
+        self.edit_config(|config| config.replace(&old, &self.addresses(id).1));
     }
 
-    fn entry(id: u64, http: u16, peer: u16) -> String {
-        format!(
-            "[[nodes]]\nid = {id}\nhttp = \"127.0.0.1:{http}\"\npeer = \"127.0.0.1:{peer}\"\ndata = \"node-{id}\"\n"
-        )
+    fn edit_config(&self, edit: impl FnOnce(String) -> String) {
+        let config = fs::read_to_string(self.config()).expect("it was written before");
+        fs::write(self.config(), edit(config)).expect("the folder is writable");
+    }
+
+    /// Lets a machine that runs empty join the cluster. `options` are passed to `mesto cluster add-node`.
+    pub fn try_add(&self, id: u64, options: &[&str]) -> Result<()> {
+        let ((http, peer), id) = (self.addresses(id), id.to_string());
+        let words = [
+            "cluster", "add-node", "--id", &id, "--http", &http, "--peer", &peer,
+        ];
+        self.try_done(&[&words, options].concat()).map(drop)
     }
 
     /// Lets a machine that runs empty join the cluster through node `through`.
     pub fn add(&self, id: u64, through: u64) {
-        let (http, peer) = self.addresses(id);
-        let (id, server) = (id.to_string(), self.address(through));
-        self.done(&[
-            "cluster",
-            "add-node",
-            "--id",
-            &id,
-            "--http",
-            &http,
-            "--peer",
-            &peer,
-            "--server",
-            &server,
-            "--timeout-s",
-            "60",
-        ]);
+        let server = self.address(through);
+        must(self.try_add(id, &["--server", &server, "--timeout-s", "60"]));
     }
 
     /// Runs a `mesto` command, which must succeed, and returns its output.
-    pub fn done(&self, words: &[&str]) -> String {
-        let output = self.mesto(words).output().expect("mesto runs");
+    pub fn try_done(&self, words: &[&str]) -> Result<String> {
+        let output = self.mesto(words).output().context("cannot run mesto")?;
         let text = |bytes| String::from_utf8_lossy(bytes).into_owned();
-        assert!(
+        ensure!(
             output.status.success(),
             "{words:?}: {}{}",
             text(&output.stdout),
             text(&output.stderr)
         );
-        text(&output.stdout)
+        Ok(text(&output.stdout))
+    }
+
+    pub fn done(&self, words: &[&str]) -> String {
+        must(self.try_done(words))
     }
 
     /// Starts all nodes and initializes the cluster.
-    pub async fn begin(mut self) -> Self {
+    pub async fn try_begin(mut self) -> Result<Self> {
         for id in self.ids() {
             self.spawn(id);
         }
-        for id in self.ids() {
-            self.until(&format!("node {id} lives"), || {
-                self.answers(id, "/livez", 200)
-            })
-            .await;
-        }
-        self.done(&["cluster", "init"]);
-        self.ready().await;
-        self
+        self.try_initialize().await?;
+        Ok(self)
+    }
+
+    pub async fn begin(self) -> Self {
+        must(self.try_begin().await)
     }
 
     pub fn ids(&self) -> Vec<u64> {
         self.nodes.iter().map(|node| node.id).collect()
     }
 
+    /// Whether a node was started and has not been reaped.
+    pub fn runs(&self, id: u64) -> bool {
+        self.node(id).child.is_some()
+    }
+
     /// The nodes that run.
     pub fn running(&self) -> Vec<u64> {
-        self.nodes
-            .iter()
-            .filter(|node| node.child.is_some())
-            .map(|node| node.id)
-            .collect()
+        self.ids().into_iter().filter(|id| self.runs(*id)).collect()
     }
 
     fn node(&self, id: u64) -> &NodeProcess {
-        self.nodes
-            .iter()
-            .find(|node| node.id == id)
-            .expect("a node of this cluster")
+        let node = self.nodes.iter().find(|node| node.id == id);
+        node.expect("a node of this cluster")
+    }
+
+    fn node_mut(&mut self, id: u64) -> &mut NodeProcess {
+        let node = self.nodes.iter_mut().find(|node| node.id == id);
+        node.expect("a node of this cluster")
     }
 
     /// The configuration file.
     pub fn config(&self) -> PathBuf {
-        self.folder.path().join("cluster.toml")
+        self.folder.join("cluster.toml")
     }
 
     /// The folder that everything of this cluster is in.
     pub fn folder(&self) -> &Path {
-        self.folder.path()
+        &self.folder
     }
 
     /// Where a node serves clients.
@@ -192,9 +234,20 @@ impl Cluster {
         (address(node.http), address(node.peer))
     }
 
+    /// The port at which peers reach a node, and the port on which it listens for them.
+    pub fn peer_ports(&self, id: u64) -> (u16, u16) {
+        let node = self.node(id);
+        (node.peer, node.peer_listen.unwrap_or(node.peer))
+    }
+
+    /// `http://127.0.0.1:PORT` of node `id` and `path`.
+    pub fn url(&self, id: u64, path: &str) -> String {
+        format!("http://{}{path}", self.address(id))
+    }
+
     /// The folder of a node.
     pub fn data(&self, id: u64) -> PathBuf {
-        self.folder.path().join(format!("node-{id}"))
+        self.folder.join(&self.node(id).data)
     }
 
     /// Runs later commands, and nodes that start later, with another binary.
@@ -216,15 +269,23 @@ impl Cluster {
         command
     }
 
+    /// The command that runs node `id`.
+    pub fn serve(&self, id: u64) -> Command {
+        let mut command = self.mesto(&["serve", "--node", &id.to_string()]);
+        if let Some(library) = &self.preload {
+            command.env("LD_PRELOAD", library);
+        }
+        command
+    }
+
     /// Starts node `id` on its folder.
     pub fn spawn(&mut self, id: u64) {
-        let command = self.mesto(&["serve", "--node", &id.to_string()]);
-        self.spawn_as(id, command);
+        self.spawn_as(id, self.serve(id));
     }
 
     /// Starts a node with a limit of `files` open files.
     pub fn spawn_with_files(&mut self, id: u64, files: u64) {
-        let mesto = self.mesto(&["serve", "--node", &id.to_string()]);
+        let mesto = self.serve(id);
         let mut command = Command::new("sh");
         command.args(["-c", &format!("ulimit -n {files} && exec \"$0\" \"$@\"")]);
         command.arg(mesto.get_program()).args(mesto.get_args());
@@ -239,6 +300,7 @@ impl Cluster {
 
     /// Starts `command` as node `id`.
     pub fn spawn_as(&mut self, id: u64, mut command: Command) {
+        assert!(!self.runs(id), "node {id} runs already");
         let log = fs::File::options()
             .create(true)
             .append(true)
@@ -251,58 +313,53 @@ impl Cluster {
             .stderr(errors)
             .spawn()
             .expect("mesto starts");
-        let node = self
-            .nodes
-            .iter_mut()
-            .find(|node| node.id == id)
-            .expect("a node of this cluster");
-        assert!(node.child.is_none(), "node {id} runs already");
-        node.child = Some(child);
+        self.node_mut(id).child = Some(Mutex::new(child));
     }
 
     fn log(&self, id: u64) -> PathBuf {
-        self.folder.path().join(format!("node-{id}.log"))
+        self.folder.join(format!("node-{id}.log"))
     }
 
-    /// Returns a node's log so far.
+    /// Returns a node's log since its first start.
     pub fn logged(&self, id: u64) -> String {
-        fs::read_to_string(self.log(id)).expect("the node has a log")
+        let bytes = fs::read(self.log(id)).expect("the node has a log");
+        String::from_utf8_lossy(&bytes).into_owned()
+    }
+
+    /// Returns the end of a node's log, or its first panic.
+    pub fn log_tail(&self, id: u64) -> String {
+        let bytes = fs::read(self.log(id)).unwrap_or_default();
+        let text = String::from_utf8_lossy(&bytes);
+        let lines: Vec<&str> = text.lines().collect();
+        // A panic's first lines give the cause, and its backtrace would push them out of the tail.
+        let panic = lines.iter().position(|line| line.contains("panicked"));
+        let from = panic.unwrap_or(lines.len().saturating_sub(40));
+        lines[from..lines.len().min(from + 60)].join("\n")
+    }
+
+    pub(crate) fn log_tails(&self) -> String {
+        let tail = |id| format!("--- node {id}\n{}\n", self.log_tail(id));
+        self.ids().into_iter().map(tail).collect()
+    }
+
+    fn child(&self, id: u64) -> &Mutex<Child> {
+        self.node(id).child.as_ref().expect("it runs")
+    }
+
+    /// The process of node `id`.
+    pub fn pid(&self, id: u64) -> u32 {
+        self.child(id).lock().id()
     }
 
     /// SIGKILL.
     pub fn kill(&mut self, id: u64) {
-        let mut child = self.take(id);
-        child.kill().expect("our own child");
-        child.wait().expect("our own child");
-    }
-
-    /// SIGTERM; waits until the process has ended, and demands that it ended well.
-    pub fn terminate(&mut self, id: u64) {
-        let mut child = self.take(id);
-        Self::signal_pid(child.id(), "TERM");
-        let deadline = Instant::now() + Duration::from_secs(20);
-        loop {
-            if let Some(status) = child.try_wait().expect("our own child") {
-                assert!(status.success(), "node {id} ended with {status}");
-                return;
-            }
-            assert!(
-                Instant::now() < deadline,
-                "node {id} did not stop:\n{}",
-                self.logged(id)
-            );
-            std::thread::sleep(Duration::from_millis(10));
-        }
+        self.child(id).lock().kill().expect("our own child");
+        self.reap(id);
     }
 
     /// SIGSTOP or SIGCONT.
     pub fn pause(&self, id: u64, paused: bool) {
         Self::signal_pid(self.pid(id), if paused { "STOP" } else { "CONT" });
-    }
-
-    /// The process of node `id`.
-    pub fn pid(&self, id: u64) -> u32 {
-        self.node(id).child.as_ref().expect("it runs").id()
     }
 
     /// SIGKILL, while the cluster is borrowed; [`Cluster::reap`] must follow.
@@ -321,148 +378,38 @@ impl Cluster {
         );
     }
 
-    /// Waits for the end of node `id`, which was signalled before.
+    /// Returns the exit status of a node whose process has ended and has not been reaped.
+    pub fn exit_status(&self, id: u64) -> Option<ExitStatus> {
+        let child = self.node(id).child.as_ref()?;
+        child.lock().try_wait().expect("our own child")
+    }
+
+    /// Waits for the end of node `id`, which was signalled or has ended. The node can then be started again.
     pub fn reap(&mut self, id: u64) -> ExitStatus {
-        self.take(id).wait().expect("our own child")
-    }
-
-    fn take(&mut self, id: u64) -> Child {
-        let node = self
-            .nodes
-            .iter_mut()
-            .find(|node| node.id == id)
-            .expect("a node of this cluster");
-        node.child.take().expect("it runs")
-    }
-
-    /// `http://127.0.0.1:PORT` of node `id` and `path`.
-    pub fn url(&self, id: u64, path: &str) -> String {
-        format!("http://127.0.0.1:{}{path}", self.node(id).http)
-    }
-
-    async fn answers(&self, id: u64, path: &str, status: u16) -> bool {
-        let response = self
-            .http
-            .get(self.url(id, path))
-            .timeout(Duration::from_secs(2))
-            .send()
-            .await;
-        response.is_ok_and(|response| response.status() == status)
-    }
-
-    /// Waits until every running node can serve.
-    pub async fn ready(&self) {
-        for node in self.nodes.iter().filter(|node| node.child.is_some()) {
-            let what = format!("node {} serves", node.id);
-            self.until(&what, || self.answers(node.id, "/readyz", 200))
-                .await;
-        }
-    }
-
-    /// Polls `condition` until it holds; fails after half a minute, with every node's log.
-    pub async fn until<F: Future<Output = bool>>(&self, what: &str, condition: impl Fn() -> F) {
-        let deadline = Instant::now() + Duration::from_secs(30);
-        while !condition().await {
-            if Instant::now() > deadline {
-                let logs = self
-                    .ids()
-                    .into_iter()
-                    .map(|id| format!("--- node {id}\n{}", tail(&self.log(id))));
-                panic!(
-                    "waited in vain: {what}\n{}",
-                    logs.collect::<Vec<_>>().join("\n")
-                );
-            }
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
-    }
-
-    /// The cluster as node `id` sees it.
-    pub async fn view(&self, id: u64) -> Option<Value> {
-        let request = self
-            .http
-            .get(self.url(id, "/api/v1/cluster"))
-            .bearer_auth(OPERATOR);
-        let response = request.timeout(Duration::from_secs(2)).send().await.ok()?;
-        response.error_for_status().ok()?.json().await.ok()
-    }
-
-    /// The leader by the word of any running node but `except`.
-    pub async fn leader_but(&self, except: Option<u64>) -> u64 {
-        let deadline = Instant::now() + Duration::from_secs(20);
-        loop {
-            for node in self.nodes.iter().filter(|node| node.child.is_some()) {
-                let view = self.view(node.id).await;
-                let leader = view.as_ref().and_then(|view| view["leader"].as_u64());
-                if let Some(leader) = leader.filter(|leader| Some(*leader) != except) {
-                    return leader;
-                }
-            }
-            assert!(Instant::now() < deadline, "no leader was found");
-            tokio::time::sleep(Duration::from_millis(10)).await;
-        }
-    }
-
-    /// The leader.
-    pub async fn leader(&self) -> u64 {
-        self.leader_but(None).await
-    }
-
-    /// Waits until all running nodes are at one index, and demands that their digests are equal there.
-    pub async fn converge(&self) {
-        let running: Vec<u64> = self
-            .nodes
-            .iter()
-            .filter(|node| node.child.is_some())
-            .map(|node| node.id)
-            .collect();
-        let deadline = Instant::now() + Duration::from_secs(60);
-        loop {
-            let mut seen = Vec::new();
-            for id in &running {
-                let Some(view) = self.view(*id).await else {
-                    continue;
-                };
-                seen.push((
-                    view["applied"].as_u64(),
-                    view["last_log"].as_u64(),
-                    view["digest"].clone(),
-                ));
-            }
-            let (applied, _, digest) = seen.first().cloned().unwrap_or_default();
-            let level = seen
-                .iter()
-                .all(|(other, last, _)| *other == applied && *last == applied);
-            let is_known = applied.is_some() && digest.is_string();
-            if seen.len() == running.len() && level && is_known {
-                assert!(
-                    seen.iter().all(|(_, _, other)| *other == digest),
-                    "replicas differ: {seen:?}"
-                );
-                return;
-            }
-            assert!(
-                Instant::now() < deadline,
-                "the nodes do not converge: {seen:?}"
-            );
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        }
+        let child = self.node_mut(id).child.take().expect("it runs");
+        child.into_inner().wait().expect("our own child")
     }
 }
 
 impl Drop for Cluster {
     fn drop(&mut self) {
-        for node in &mut self.nodes {
-            if let Some(mut child) = node.child.take() {
-                let _ = child.kill();
-                let _ = child.wait();
-            }
+        for child in self.nodes.iter_mut().filter_map(|node| node.child.take()) {
+            let mut child = child.into_inner();
+            let _ = child.kill();
+            let _ = child.wait();
         }
         if std::thread::panicking() {
-            for id in self.ids() {
-                eprintln!("--- node {id}\n{}", tail(&self.log(id)));
-            }
+            eprint!("{}", self.log_tails());
         }
+    }
+}
+
+/// Turns an error into a test's panic.
+#[track_caller]
+pub(crate) fn must<T>(result: Result<T>) -> T {
+    match result {
+        Ok(value) => value,
+        Err(error) => panic!("{error:#}"),
     }
 }
 
@@ -478,12 +425,6 @@ fn built_binary() -> PathBuf {
 /// Returns the binary that `MESTO_BIN` names, or else the one that was built with the running test.
 pub fn chosen_binary() -> PathBuf {
     std::env::var_os("MESTO_BIN").map_or_else(built_binary, PathBuf::from)
-}
-
-fn tail(path: &Path) -> String {
-    let text = fs::read_to_string(path).unwrap_or_default();
-    let lines: Vec<&str> = text.lines().collect();
-    lines[lines.len().saturating_sub(40)..].join("\n")
 }
 
 /// Returns a port that nobody uses just now. It lies below those that the system gives to outgoing connections, because a
