@@ -11,10 +11,12 @@ use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
+use mesto_testing::folders::files;
+use mesto_testing::processes::{Cluster, OPERATOR};
 
 use crate::disk::Disk;
 use crate::load::People;
-use crate::nodes::Nodes;
+use crate::nodes::{empty_cluster, freeze, verify};
 use crate::rng::Rng;
 
 const NODES: [u64; 3] = [1, 2, 3];
@@ -70,7 +72,7 @@ struct Coverage {
 }
 
 struct Fixture<'a> {
-    nodes: Nodes,
+    nodes: Cluster,
     disks: Vec<Disk>,
     people: People,
     coverage: Coverage,
@@ -87,14 +89,14 @@ pub(crate) async fn run(
     rng: &mut Rng,
     preload: Option<PathBuf>,
 ) -> anyhow::Result<()> {
-    let mut nodes = Nodes::new(folder, preload)?;
+    let mut nodes = empty_cluster(folder);
+    nodes.preload = preload;
     let mut disks = Vec::new();
     for id in NODES {
-        let disk = Disk::create(folder, &format!("disk-{id}"))?;
-        nodes.add(id, disk.path().join("data"))?;
-        disks.push(disk);
+        disks.push(Disk::create(folder, &format!("disk-{id}"))?);
+        nodes.configure(id, format!("disk-{id}/data"), None);
     }
-    nodes.found(&NODES).await?;
+    let nodes = nodes.try_begin().await?;
     let people = People::prepare(&nodes, PEOPLE, rng).await?;
     let mut fixture = Fixture {
         nodes,
@@ -154,31 +156,31 @@ impl Fixture<'_> {
                 let mut roles = NODES;
                 self.rng.shuffle(&mut roles);
                 let [witness, silent, behind] = roles;
-                self.nodes.kill(behind)?;
-                self.nodes.ready().await?;
+                self.nodes.kill(behind);
+                self.nodes.try_ready().await?;
                 let load = self.people.begin(&self.nodes);
                 self.wait_for(moment, witness).await;
-                self.nodes.freeze(silent)?;
+                freeze(&self.nodes, silent)?;
                 self.cut(&[witness]).await?;
-                self.nodes.kill(silent)?;
+                self.nodes.kill(silent);
                 self.people.end(load).await?;
                 self.power_on(&[witness]).await.context(Finding)?;
-                self.nodes.start(behind)?;
-                self.nodes.ready().await.context(Finding)?;
+                self.nodes.spawn(behind);
+                self.nodes.try_ready().await.context(Finding)?;
                 let alone = self.people.check(&self.nodes).await;
                 alone
                     .context("with the power-cut node as the only one that knew")
                     .context(Finding)?;
-                self.nodes.start(silent)?;
+                self.nodes.spawn(silent);
             }
             Kind::CatchingUp => {
                 let victim = *self.rng.pick(&NODES);
-                self.nodes.kill(victim)?;
-                self.nodes.ready().await?;
+                self.nodes.kill(victim);
+                self.nodes.try_ready().await?;
                 let load = self.people.begin(&self.nodes);
                 self.pause(700, 1_200).await;
                 self.people.end(load).await?;
-                self.nodes.start(victim)?;
+                self.nodes.spawn(victim);
                 // From just started to just done: the installation of the snapshot is in between.
                 self.pause(10, 400).await;
                 self.cut(&[victim]).await?;
@@ -190,8 +192,8 @@ impl Fixture<'_> {
     }
 
     async fn all_is_there(&mut self) -> anyhow::Result<()> {
-        self.nodes.ready().await?;
-        self.nodes.converge().await?;
+        self.nodes.try_ready().await?;
+        self.nodes.try_converge().await?;
         self.people.check(&self.nodes).await
     }
 
@@ -205,12 +207,8 @@ impl Fixture<'_> {
         self.pause(200, 1_200).await;
         if moment == Moment::Snapshot {
             self.coverage.at_snapshot += 1;
-            let url = format!("{}/api/v1/cluster/snapshot", self.nodes.url(victim));
-            let request = self
-                .nodes
-                .http()
-                .post(url)
-                .bearer_auth(crate::nodes::OPERATOR);
+            let url = self.nodes.url(victim, "/api/v1/cluster/snapshot");
+            let request = self.nodes.http.post(url).bearer_auth(OPERATOR);
             // Whether it is answered does not matter: the power may be gone by then.
             tokio::spawn(async move { drop(request.send().await) });
             self.pause(1, 60).await;
@@ -220,23 +218,23 @@ impl Fixture<'_> {
     /// The power of these nodes goes, at once.
     async fn cut(&mut self, victims: &[u64]) -> anyhow::Result<()> {
         for id in victims {
-            self.nodes.freeze(*id)?;
+            freeze(&self.nodes, *id)?;
         }
         tokio::time::sleep(ANSWERS_ARRIVE).await;
         let mut before = Vec::new();
         for id in victims {
-            self.coverage.half_snapshots += half_snapshots(self.nodes.data(*id));
-            before.push(contents(self.nodes.data(*id)));
+            self.coverage.half_snapshots += half_snapshots(&self.nodes.data(*id));
+            before.push(contents(&self.nodes.data(*id)));
         }
         for id in victims {
             self.disk(*id).cut()?;
         }
         for id in victims {
-            self.nodes.kill(*id)?;
+            self.nodes.kill(*id);
         }
         for (id, before) in victims.iter().zip(before) {
             self.disk(*id).repower()?;
-            if contents(self.nodes.data(*id)) != before {
+            if contents(&self.nodes.data(*id)) != before {
                 self.coverage.lost_data += 1;
             }
         }
@@ -252,13 +250,13 @@ impl Fixture<'_> {
     async fn power_on(&mut self, ids: &[u64]) -> anyhow::Result<()> {
         for id in ids {
             // A first start that was cut short before the store was made leaves nothing to verify.
-            let (sound, said) = self.nodes.verify(*id)?;
+            let (sound, said) = verify(&self.nodes, *id)?;
             ensure!(sound, "node {id} is damaged after the cut:\n{said}");
         }
         for id in ids {
             let logged = self.nodes.logged(*id).len();
-            self.nodes.start(*id)?;
-            self.nodes.answering(*id, "/livez").await?;
+            self.nodes.spawn(*id);
+            self.nodes.try_answering(*id, "/livez").await?;
             let said = self.nodes.logged(*id).split_off(logged);
             ensure!(!said.contains("panicked"), "node {id} panicked:\n{said}");
             self.coverage.leftovers += said.matches("tables of the state are left over").count();
@@ -267,7 +265,8 @@ impl Fixture<'_> {
     }
 
     async fn note_purges(&mut self) -> anyhow::Result<()> {
-        let view = self.nodes.view(NODES[0]).await?;
+        let view = self.nodes.view(NODES[0]).await;
+        let view = view.context("the first node does not answer")?;
         self.coverage.purges += usize::from(view["purged"].as_u64().is_some());
         Ok(())
     }
@@ -313,21 +312,11 @@ fn half_snapshots(data: &Path) -> usize {
 
 /// A digest of every file under `folder`, with its name.
 fn contents(folder: &Path) -> Vec<(PathBuf, blake3::Hash)> {
-    let mut found = Vec::new();
-    let mut folders = vec![folder.to_owned()];
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(&folder).into_iter().flatten().flatten() {
-            let path = entry.path();
-            if path.is_dir() {
-                folders.push(path);
-            } else {
-                let bytes = fs::read(&path).unwrap_or_default();
-                found.push((path, blake3::hash(&bytes)));
-            }
-        }
-    }
-    found.sort_by(|one, other| one.0.cmp(&other.0));
-    found
+    let digest = |path| {
+        let bytes = fs::read(&path).unwrap_or_default();
+        (path, blake3::hash(&bytes))
+    };
+    files(folder).into_iter().map(digest).collect()
 }
 
 /// Builds the library that makes every sync a lie.

@@ -17,10 +17,12 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
+use mesto_testing::api::WrongAnswer;
+use mesto_testing::folders::{copy, files};
+use mesto_testing::processes::Cluster;
 
 use crate::load::People;
-use crate::model::WrongAnswer;
-use crate::nodes::Nodes;
+use crate::nodes::{empty_cluster, verify};
 use crate::rng::Rng;
 
 const PEOPLE: usize = 6;
@@ -115,8 +117,7 @@ pub(crate) async fn run(
 }
 
 struct Fixture<'a> {
-    folder: PathBuf,
-    nodes: Nodes,
+    nodes: Cluster,
     people: People,
     /// The node whose files are damaged. It is stopped between two trials.
     victim: u64,
@@ -130,14 +131,13 @@ struct Fixture<'a> {
 impl<'a> Fixture<'a> {
     /// A cluster with some history, one node of which is stopped.
     async fn prepare(folder: &Path, rng: &'a mut Rng) -> anyhow::Result<Fixture<'a>> {
-        let mut nodes = Nodes::new(folder, None)?;
-        for id in 1..=3 {
-            nodes.add(id, folder.join(format!("node-{id}")))?;
+        let mut nodes = empty_cluster(folder);
+        for _ in 0..3 {
+            nodes.extend();
         }
-        nodes.found(&[1, 2, 3]).await?;
+        let nodes = nodes.try_begin().await?;
         let people = People::prepare(&nodes, PEOPLE, rng).await?;
         let mut fixture = Fixture {
-            folder: folder.to_owned(),
             nodes,
             people,
             victim: 3,
@@ -146,7 +146,7 @@ impl<'a> Fixture<'a> {
             rng,
         };
         fixture.load(1_500).await?;
-        fixture.nodes.converge().await?;
+        fixture.nodes.try_converge().await?;
         fixture.leave()?;
         Ok(fixture)
     }
@@ -164,18 +164,18 @@ impl<'a> Fixture<'a> {
         only: Option<&str>,
         coverage: &mut Coverage,
     ) -> anyhow::Result<()> {
-        let data = self.nodes.data(self.victim).to_owned();
-        let pristine = self.folder.join("pristine");
-        copy(&data, &pristine)?;
+        let data = self.nodes.data(self.victim);
+        let pristine = self.nodes.folder().join("pristine");
+        copy(&data, &pristine);
         let file = match only {
             Some(name) => data.join(name),
-            None => self.any_file(&data)?,
+            None => self.any_file(&data),
         };
         let (damage, size) = self.damage(&file)?;
         let name = file.strip_prefix(&data)?.display().to_string();
         let ended = if self.killed { "killed" } else { "stopped" };
         let what = format!("damage {number}: {damage:?} of {name} ({size} bytes), {ended}");
-        let (sound, verified) = self.nodes.verify(self.victim)?;
+        let (sound, verified) = verify(&self.nodes, self.victim)?;
         no_panic(&verified).with_context(|| format!("{what}: mesto verify"))?;
         let began = Instant::now();
         let mut outcome = self.start_damaged().await.with_context(|| what.clone())?;
@@ -217,8 +217,8 @@ impl<'a> Fixture<'a> {
         Ok(())
     }
 
-    fn any_file(&mut self, data: &Path) -> anyhow::Result<PathBuf> {
-        let files = files(data)?;
+    fn any_file(&mut self, data: &Path) -> PathBuf {
+        let files = files(data);
         // State and log are nearly all there is; the other files get their share.
         let part = match self.rng.below(10) {
             0..4 => Some("state"),
@@ -228,7 +228,7 @@ impl<'a> Fixture<'a> {
         let inside =
             |path: &&PathBuf| part.is_none_or(|part| path.starts_with(data.join("db").join(part)));
         let candidates: Vec<&PathBuf> = files.iter().filter(inside).collect();
-        Ok((*self.rng.pick(&candidates)).clone())
+        (*self.rng.pick(&candidates)).clone()
     }
 
     /// Damages a file. Returns the kind of damage and the file's earlier length.
@@ -248,7 +248,7 @@ impl<'a> Fixture<'a> {
     async fn start_damaged(&mut self) -> anyhow::Result<Outcome> {
         let id = self.victim;
         let logged = self.nodes.logged(id).len();
-        self.nodes.start(id)?;
+        self.nodes.spawn(id);
         let deadline = Instant::now() + PATIENCE;
         while !self.nodes.answers(id, "/readyz").await {
             if let Some(why) = self.how_it_ended(logged)? {
@@ -261,7 +261,7 @@ impl<'a> Fixture<'a> {
                 });
             }
             if Instant::now() > deadline {
-                self.nodes.kill(id)?;
+                self.nodes.kill(id);
                 if self.killed {
                     return Ok(Outcome::StaysBehind);
                 }
@@ -278,7 +278,7 @@ impl<'a> Fixture<'a> {
                 Ok(Outcome::Harmless)
             }
             // If the node did not respond, it must have stopped and logged the reason.
-            Err(error) if !error.is::<WrongAnswer>() && self.nodes.running().contains(&id) => {
+            Err(error) if !error.is::<WrongAnswer>() && self.nodes.runs(id) => {
                 let stopped = self.await_end(logged).await?;
                 stopped.ok_or_else(|| error.context(self.nodes.log_tail(id)))
             }
@@ -289,7 +289,7 @@ impl<'a> Fixture<'a> {
     /// The node has served correctly for a second, which may be less than its scrub takes. If its directory is damaged,
     /// it must detect that by itself, without any request.
     async fn look_again(&mut self) -> anyhow::Result<Outcome> {
-        let (sound, said) = self.nodes.verify(self.victim)?;
+        let (sound, said) = verify(&self.nodes, self.victim)?;
         no_panic(&said)?;
         if sound {
             return Ok(Outcome::Harmless);
@@ -300,7 +300,7 @@ impl<'a> Fixture<'a> {
             "it served, and is damaged afterwards:\n{said}"
         );
         let logged = self.nodes.logged(self.victim).len();
-        self.nodes.start(self.victim)?;
+        self.nodes.spawn(self.victim);
         let stopped = self.await_end(logged).await?;
         stopped.with_context(|| format!("it serves on, though it is damaged:\n{said}"))
     }
@@ -319,11 +319,11 @@ impl<'a> Fixture<'a> {
     /// All that a sound node can do.
     async fn serve_and_stop(&mut self) -> anyhow::Result<()> {
         let id = self.victim;
-        self.nodes.converge().await?;
+        self.nodes.try_converge().await?;
         self.people.check_locally(&self.nodes, id).await?;
         self.people.check(&self.nodes).await?;
         self.load(300).await?;
-        self.nodes.converge().await?;
+        self.nodes.try_converge().await?;
         self.people.check_locally(&self.nodes, id).await?;
         self.leave()
     }
@@ -332,17 +332,19 @@ impl<'a> Fixture<'a> {
     fn leave(&mut self) -> anyhow::Result<()> {
         self.killed = self.rng.chance(KILLED_SHARE);
         if self.killed {
-            self.nodes.kill(self.victim)
+            self.nodes.kill(self.victim);
+            Ok(())
         } else {
-            self.nodes.stop(self.victim)
+            self.nodes.try_terminate(self.victim)
         }
     }
 
     /// The last words of the patient, if it has ended; they must be understandable.
     fn how_it_ended(&mut self, logged: usize) -> anyhow::Result<Option<String>> {
-        let Some(status) = self.nodes.ended(self.victim)? else {
+        if self.nodes.exit_status(self.victim).is_none() {
             return Ok(None);
-        };
+        }
+        let status = self.nodes.reap(self.victim);
         let said = self.nodes.logged(self.victim).split_off(logged);
         no_panic(&said)?;
         ensure!(status.code() == Some(1), "it ended with {status}:\n{said}");
@@ -355,29 +357,26 @@ impl<'a> Fixture<'a> {
     /// Replaces the victim with a new node under a new id, as docs/operating/nodes.md tells operators to do for a dead
     /// machine.
     async fn replace(&mut self, coverage: &mut Coverage) -> anyhow::Result<()> {
-        let (old, new) = (self.victim, self.victim + 1);
-        self.nodes.kill(old)?;
+        let old = self.victim;
+        if self.nodes.runs(old) {
+            self.nodes.kill(old);
+        }
+        let new = self.nodes.extend();
+        self.nodes.spawn(new);
+        self.nodes.try_answering(new, "/livez").await?;
+        self.nodes.try_add(new, &[])?;
         self.nodes
-            .add(new, self.folder.join(format!("node-{new}")))?;
-        self.nodes.start(new)?;
-        self.nodes.answering(new, "/livez").await?;
-        let (http, peer) = self.nodes.addresses(new);
-        let id = new.to_string();
-        self.nodes.succeed(&[
-            "cluster", "add-node", "--id", &id, "--http", &http, "--peer", &peer,
-        ])?;
-        self.nodes
-            .succeed(&["cluster", "remove-node", "--id", &old.to_string()])?;
-        self.nodes.forget(old)?;
+            .try_done(&["cluster", "remove-node", "--id", &old.to_string()])?;
+        self.nodes.forget(old);
         (self.victim, self.is_sled_damaged) = (new, false);
-        self.nodes.ready().await?;
-        self.nodes.converge().await?;
+        self.nodes.try_ready().await?;
+        self.nodes.try_converge().await?;
         self.people.check_locally(&self.nodes, new).await?;
         self.load(300).await?;
-        self.nodes.converge().await?;
+        self.nodes.try_converge().await?;
         coverage.replaced += 1;
         self.leave()?;
-        let (sound, said) = self.nodes.verify(new)?;
+        let (sound, said) = verify(&self.nodes, new)?;
         ensure!(sound, "the new node is damaged:\n{said}");
         Ok(())
     }
@@ -462,36 +461,4 @@ fn block<'b>(bytes: &'b mut [u8], rng: &mut Rng) -> &'b mut [u8] {
     let from = *rng.pick(&blocks) * BLOCK_BYTES;
     let to = (from + BLOCK_BYTES).min(bytes.len());
     &mut bytes[from..to]
-}
-
-/// Every file under `folder`, in order.
-fn files(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
-    for entry in fs::read_dir(folder)? {
-        let path = entry?.path();
-        if path.is_dir() {
-            found.extend(files(&path)?);
-        } else {
-            found.push(path);
-        }
-    }
-    found.sort();
-    Ok(found)
-}
-
-fn copy(from: &Path, to: &Path) -> anyhow::Result<()> {
-    if to.exists() {
-        fs::remove_dir_all(to)?;
-    }
-    fs::create_dir_all(to)?;
-    for entry in fs::read_dir(from)? {
-        let path = entry?.path();
-        let target = to.join(path.file_name().context("a file without a name")?);
-        if path.is_dir() {
-            copy(&path, &target)?;
-        } else {
-            fs::copy(&path, &target)?;
-        }
-    }
-    Ok(())
 }

@@ -5,17 +5,15 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
-use reqwest::Method;
+use mesto_testing::api::{Endpoint, WrongAnswer};
+use mesto_testing::processes::Cluster;
+use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
 
-use crate::model::{
-    Account, Booking, Bookings, Cell, Operation, Request, Status, WrongAnswer, doubles,
-};
-use crate::nodes::{Nodes, OPERATOR};
+use crate::model::{Account, Booking, Bookings, Cell, Operation, Request, Status, doubles};
 use crate::rng::Rng;
 
-const PASSWORD: &str = "a-password-of-a-test";
 const DESKS: usize = 40;
 /// A few cells that everybody wants.
 const HOT_DESKS: usize = 3;
@@ -27,6 +25,7 @@ const DAY_S: i64 = 24 * 60 * 60;
 const REPEATED: usize = 3;
 const ATTEMPTS: usize = 3;
 const PAUSE: Duration = Duration::from_millis(20);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(8);
 const SETTLE_PATIENCE: Duration = Duration::from_secs(20);
 
 /// The outcome of a request.
@@ -61,64 +60,21 @@ pub(crate) struct Load {
 impl People {
     /// Registers `count` people and makes a space for them.
     pub(crate) async fn prepare(
-        nodes: &Nodes,
+        nodes: &Cluster,
         count: usize,
         rng: &mut Rng,
     ) -> anyhow::Result<People> {
-        let url = nodes.url(nodes.running()[0]);
-        let (slug, space) = new_space();
-        let made = call(
-            nodes.http(),
-            &url,
-            Method::POST,
-            "/admin/spaces",
-            OPERATOR,
-            None,
-            Some(&space),
-        )
-        .await?;
-        ensure!(made.0 == 201, "cannot make a space: {made:?}");
-        let read = call(
-            nodes.http(),
-            &url,
-            Method::GET,
-            &format!("/spaces/{slug}"),
-            OPERATOR,
-            None,
-            None,
-        )
-        .await?;
-        let desks = desks_of(&read.1);
-        ensure!(desks.len() == DESKS, "the space has {} desks", desks.len());
+        let desks = nodes.try_space("house", DESKS).await?;
         let mut people = Vec::new();
         for number in 0..count {
             let name = format!("person-{number}");
-            let account = json!({ "email": format!("{name}@example.org"), "password": PASSWORD });
-            for path in ["/users", "/sessions"] {
-                let made = call(
-                    nodes.http(),
-                    &url,
-                    Method::POST,
-                    path,
-                    "",
-                    None,
-                    Some(&account),
-                )
-                .await?;
-                ensure!(made.0 == 201, "{path}: {made:?}");
-                if path == "/sessions" {
-                    people.push(Person {
-                        name: name.clone(),
-                        token: made.1["access_token"]
-                            .as_str()
-                            .unwrap_or_default()
-                            .to_owned(),
-                        account: Account::default(),
-                        asked: 0,
-                        rng: rng.fork(),
-                    });
-                }
-            }
+            people.push(Person {
+                token: nodes.try_person(&name).await?.token,
+                name,
+                account: Account::default(),
+                asked: 0,
+                rng: rng.fork(),
+            });
         }
         let today_s = jiff::Timestamp::now().as_second() / DAY_S * DAY_S;
         Ok(People {
@@ -134,19 +90,12 @@ impl People {
     }
 
     /// Sets everybody to work on the running nodes.
-    pub(crate) fn begin(&mut self, nodes: &Nodes) -> Load {
+    pub(crate) fn begin(&mut self, nodes: &Cluster) -> Load {
         let stop = Arc::new(AtomicBool::new(false));
-        let urls: Vec<String> = nodes.running().iter().map(|id| nodes.url(*id)).collect();
-        let urls = Arc::new(urls);
         let mut tasks = JoinSet::new();
         for person in self.people.drain(..) {
-            let (stop, urls, desks) = (
-                Arc::clone(&stop),
-                Arc::clone(&urls),
-                Arc::clone(&self.desks),
-            );
-            let http = nodes.http().clone();
-            tasks.spawn(person.work(http, urls, desks, self.first_s, stop));
+            let (desks, stop) = (Arc::clone(&self.desks), Arc::clone(&stop));
+            tasks.spawn(person.work(nodes.endpoints(), desks, self.first_s, stop));
         }
         Load { stop, tasks }
     }
@@ -163,29 +112,27 @@ impl People {
 
     /// Demands that the running nodes know everything that was acknowledged, no more than was asked for, and nothing
     /// twice; and that what was answered is answered in the same way again.
-    pub(crate) async fn check(&mut self, nodes: &Nodes) -> anyhow::Result<()> {
-        let urls: Vec<String> = nodes.running().iter().map(|id| nodes.url(*id)).collect();
-        let http = nodes.http();
+    pub(crate) async fn check(&mut self, nodes: &Cluster) -> anyhow::Result<()> {
+        let nodes = nodes.endpoints();
         let mut everyone = Vec::new();
         for (number, person) in self.people.iter_mut().enumerate() {
-            let url = &urls[number % urls.len()];
-            let listed = person.list(http, url, "").await?;
+            let listed = person.list(&nodes[number % nodes.len()], "").await?;
             fail_if_any(&person.account.contradictions(&listed))?;
             everyone.push(listed);
         }
         fail_if_any(&doubles(&everyone))?;
         for person in &mut self.people {
-            fail_if_any(&person.repeat(http, &urls).await?)?;
-            fail_if_any(&person.settle(http, &urls).await?)?;
+            fail_if_any(&person.repeat(&nodes).await?)?;
+            fail_if_any(&person.settle(&nodes).await?)?;
         }
         Ok(())
     }
 
     /// Checks that a local read on one node agrees with the responses that each person received.
-    pub(crate) async fn check_locally(&self, nodes: &Nodes, id: u64) -> anyhow::Result<()> {
+    pub(crate) async fn check_locally(&self, nodes: &Cluster, id: u64) -> anyhow::Result<()> {
         for person in &self.people {
             let listed = person
-                .list(nodes.http(), &nodes.url(id), "&consistency=local")
+                .list(&nodes.endpoint(id), "&consistency=local")
                 .await?;
             fail_if_any(&person.account.contradictions(&listed))?;
         }
@@ -238,8 +185,7 @@ fn fail_if_any(found: &[String]) -> anyhow::Result<()> {
 impl Person {
     async fn work(
         mut self,
-        http: reqwest::Client,
-        urls: Arc<Vec<String>>,
+        nodes: Vec<Endpoint>,
         desks: Arc<Vec<String>>,
         first_s: i64,
         stop: Arc<AtomicBool>,
@@ -254,8 +200,8 @@ impl Person {
             };
             let mut settled = false;
             for _ in 0..ATTEMPTS {
-                let url = self.rng.pick(&urls).clone();
-                settled = self.attempt(&http, &url, &mut asked).await?;
+                let node = self.rng.pick(&nodes);
+                settled = self.attempt(node, &mut asked).await?;
                 if settled || stop.load(Ordering::SeqCst) {
                     break;
                 }
@@ -290,13 +236,8 @@ impl Person {
     }
 
     /// Asks once, and notes the answer. Gives whether it is settled.
-    async fn attempt(
-        &mut self,
-        http: &reqwest::Client,
-        url: &str,
-        asked: &mut Request,
-    ) -> anyhow::Result<bool> {
-        match self.ask(http, url, asked).await? {
+    async fn attempt(&mut self, node: &Endpoint, asked: &mut Request) -> anyhow::Result<bool> {
+        match self.ask(node, asked).await? {
             Outcome::Done(id) => {
                 self.account.done(asked, &id);
                 if self.account.answered.len() >= REPEATED {
@@ -314,12 +255,7 @@ impl Person {
         }
     }
 
-    async fn ask(
-        &self,
-        http: &reqwest::Client,
-        url: &str,
-        asked: &Request,
-    ) -> anyhow::Result<Outcome> {
+    async fn ask(&self, node: &Endpoint, asked: &Request) -> anyhow::Result<Outcome> {
         let (path, body) = match &asked.operation {
             Operation::Book(cell) => {
                 let starts_at = jiff::Timestamp::from_second(cell.starts_s)?.to_string();
@@ -330,16 +266,9 @@ impl Person {
             }
             Operation::Cancel(id) => (format!("/bookings/{id}/cancel"), json!({})),
         };
-        let answer = call(
-            http,
-            url,
-            Method::POST,
-            &path,
-            &self.token,
-            Some(&asked.key),
-            Some(&body),
-        );
-        let Ok((status, answer)) = answer.await else {
+        let (token, key) = (Some(&*self.token), Some(&*asked.key));
+        let request = node.request(Method::POST, &path, token, key, Some(&body));
+        let Ok((status, answer)) = send(request).await else {
             return Ok(Outcome::Open(true));
         };
         match status {
@@ -356,18 +285,13 @@ impl Person {
     }
 
     /// All bookings of this person, as a node lists them.
-    async fn list(
-        &self,
-        http: &reqwest::Client,
-        url: &str,
-        more: &str,
-    ) -> anyhow::Result<Bookings> {
+    async fn list(&self, node: &Endpoint, more: &str) -> anyhow::Result<Bookings> {
         let mut all = Bookings::new();
         let mut cursor = String::new();
         loop {
             let path = format!("/bookings?limit=100{more}{cursor}");
-            let (status, page) =
-                call(http, url, Method::GET, &path, &self.token, None, None).await?;
+            let request = node.request(Method::GET, &path, Some(&self.token), None, None);
+            let (status, page) = send(request).await?;
             let listed = bookings_of(&page).filter(|_| status == 200);
             all.extend(listed.ok_or_else(|| unexpected(&path, status, &page))?);
             match page["next_cursor"].as_str() {
@@ -378,17 +302,13 @@ impl Person {
     }
 
     /// Sends some answered requests again: each must be answered with the same booking.
-    async fn repeat(
-        &mut self,
-        http: &reqwest::Client,
-        urls: &[String],
-    ) -> anyhow::Result<Vec<String>> {
+    async fn repeat(&mut self, nodes: &[Endpoint]) -> anyhow::Result<Vec<String>> {
         let mut found = Vec::new();
         for (asked, id) in self.account.answered.clone() {
             let deadline = Instant::now() + SETTLE_PATIENCE;
             loop {
-                let url = self.rng.pick(urls).clone();
-                match self.ask(http, &url, &asked).await? {
+                let node = self.rng.pick(nodes);
+                match self.ask(node, &asked).await? {
                     Outcome::Done(again) if again == id => break,
                     Outcome::Open(_) if Instant::now() < deadline => {
                         tokio::time::sleep(PAUSE).await;
@@ -410,17 +330,13 @@ impl Person {
     }
 
     /// Asks again for everything that is open, until it is answered.
-    async fn settle(
-        &mut self,
-        http: &reqwest::Client,
-        urls: &[String],
-    ) -> anyhow::Result<Vec<String>> {
+    async fn settle(&mut self, nodes: &[Endpoint]) -> anyhow::Result<Vec<String>> {
         let mut found = Vec::new();
         for mut asked in std::mem::take(&mut self.account.open) {
             let deadline = Instant::now() + SETTLE_PATIENCE;
             loop {
-                let url = self.rng.pick(urls).clone();
-                if self.attempt(http, &url, &mut asked).await? {
+                let node = self.rng.pick(nodes);
+                if self.attempt(node, &mut asked).await? {
                     break;
                 }
                 if Instant::now() > deadline {
@@ -434,51 +350,8 @@ impl Person {
     }
 }
 
-/// Sends one request. Returns the status and the body, or a transport error.
-async fn call(
-    http: &reqwest::Client,
-    url: &str,
-    method: Method,
-    path: &str,
-    token: &str,
-    key: Option<&str>,
-    body: Option<&Value>,
-) -> anyhow::Result<(u16, Value)> {
-    let mut request = http.request(method, format!("{url}/api/v1{path}"));
-    if !token.is_empty() {
-        request = request.bearer_auth(token);
-    }
-    if let Some(key) = key {
-        request = request.header("Idempotency-Key", key);
-    }
-    if let Some(body) = body {
-        request = request.json(body);
-    }
-    let answer = request.send().await?;
-    let status = answer.status().as_u16();
-    Ok((status, answer.json().await?))
-}
-
-fn new_space() -> (&'static str, Value) {
-    let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
-    let hours: serde_json::Map<String, Value> = days
-        .iter()
-        .map(|day| ((*day).to_owned(), json!([["00:00", "24:00"]])))
-        .collect();
-    let desks: Vec<Value> = (0..DESKS)
-        .map(|number| json!({ "label": format!("D-{number}"), "x": number % 40, "y": number / 40 }))
-        .collect();
-    let space = json!({
-        "slug": "house", "name": "Test", "time_zone": "UTC", "opening_hours": hours,
-        "rules": { "days_ahead": 366 },
-        "halls": [{ "name": "Hall", "plan": { "width": 100, "height": 100 }, "desks": desks }],
-    });
-    ("house", space)
-}
-
-fn desks_of(space: &Value) -> Vec<String> {
-    let halls = space["halls"].as_array().into_iter().flatten();
-    let desks = halls.flat_map(|hall| hall["desks"].as_array().into_iter().flatten());
-    let ids = desks.filter_map(|desk| desk["id"].as_str());
-    ids.map(str::to_owned).collect()
+/// Sends a request, and returns the status and the body. A body that breaks off is an error, as a failed connection is.
+async fn send(request: RequestBuilder) -> reqwest::Result<(u16, Value)> {
+    let response = request.timeout(REQUEST_TIMEOUT).send().await?;
+    Ok((response.status().as_u16(), response.json().await?))
 }

@@ -6,11 +6,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A node has said what is not so. Unlike its silence, no damage excuses that.
-#[derive(Debug, thiserror::Error)]
-#[error("{0}")]
-pub(crate) struct WrongAnswer(pub(crate) String);
-
 /// A desk and the second at which its slot begins.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Cell {
