@@ -19,9 +19,10 @@ mod model;
 mod nodes;
 
 use std::process::ExitCode;
-use std::str::FromStr;
 
-use anyhow::{Context as _, bail};
+use anyhow::bail;
+use clap::Parser;
+use mesto_testing::harness::Harness;
 use mesto_testing::rng;
 use tempfile::TempDir;
 
@@ -31,32 +32,39 @@ use rng::Rng;
 /// The exit code for a test that cannot run on this machine.
 const SKIPPED: u8 = 77;
 
-const USAGE: &str = "\
---cuts N      make N power cuts, on file systems of their own (needs root)
---damages N   damage the files of a stopped node N times
---file NAME   damage this file only, such as db/state/db
---lie         make every sync a lie, and demand that the cuts find it
---seed S      plan another run; otherwise it is drawn
---keep        keep the files of a failed run";
-
-#[derive(Debug, Default)]
+#[derive(Debug, Parser)]
+#[command(
+    name = "disks",
+    about = "Cuts the power of real nodes, and damages their files"
+)]
 struct Options {
+    /// Make this many power cuts, on file systems of their own (needs root)
+    #[arg(long, default_value_t = 0)]
     cuts: usize,
+    /// Damage the files of a stopped node this many times
+    #[arg(long, default_value_t = 0)]
     damages: usize,
+    /// Damage only this file, such as db/state/db
+    #[arg(long)]
     file: Option<String>,
+    /// Make every sync a lie, and demand that the cuts find it
+    #[arg(long)]
     lie: bool,
+    /// Decides the plan of the run; random if left out
+    #[arg(long)]
     seed: Option<u64>,
+    /// Keep the files of a failed run
+    #[arg(long)]
     keep: bool,
+    #[command(flatten)]
+    harness: Harness,
 }
 
 fn main() -> ExitCode {
-    let options = match Options::parse(std::env::args().skip(1)) {
-        Ok(options) => options,
-        Err(error) => {
-            eprintln!("{error:#}\n{USAGE}");
-            return ExitCode::from(2);
-        }
-    };
+    let options = Options::parse();
+    if options.harness.means_others("disks") {
+        return ExitCode::SUCCESS;
+    }
     model::self_test();
     println!("the model finds each contradiction that was planted in it");
     if options.cuts == 0 && options.damages == 0 {
@@ -138,27 +146,6 @@ fn drawn_seed() -> u64 {
 }
 
 impl Options {
-    fn parse(mut words: impl Iterator<Item = String>) -> anyhow::Result<Options> {
-        let mut options = Options::default();
-        let mut by_hand = false;
-        while let Some(word) = words.next() {
-            let mut number = || value(&word, words.next());
-            match word.as_str() {
-                "--cuts" => options.cuts = usize::try_from(number()?)?,
-                "--damages" => options.damages = usize::try_from(number()?)?,
-                "--seed" => options.seed = Some(number()?),
-                "--file" => options.file = Some(words.next().context("--file needs a name")?),
-                "--lie" => options.lie = true,
-                "--keep" => options.keep = true,
-                "--by-hand" => by_hand = true,
-                // `cargo test NAME` passes the name to every test binary.
-                _ if !by_hand => {}
-                other => bail!("{other} is not known"),
-            }
-        }
-        Ok(options)
-    }
-
     fn replay(&self, seed: u64) -> String {
         let mut command = "scripts/power-cuts".to_owned();
         for (name, count) in [("--cuts", self.cuts), ("--damages", self.damages)] {
@@ -174,9 +161,4 @@ impl Options {
         }
         format!("{command} --seed {seed}")
     }
-}
-
-fn value(name: &str, word: Option<String>) -> anyhow::Result<u64> {
-    let word = word.with_context(|| format!("{name} needs a number"))?;
-    u64::from_str(&word).with_context(|| format!("{name} needs a number, not {word}"))
 }
