@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
+
+use mesto_testing::folders::files;
 
 use super::site::{SAFE, Site};
 use super::slip::after;
@@ -14,21 +16,6 @@ pub(super) struct ArchiveRecord {
     damaged: BTreeSet<PathBuf>,
     /// The index of a booking of the production cluster that the archive had at the last check.
     pub(super) shipped: u64,
-}
-
-/// The files at any depth below a folder, sorted.
-pub(super) fn files(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    let below = |path: PathBuf| {
-        if path.is_dir() {
-            files(&path)
-        } else {
-            vec![path]
-        }
-    };
-    let mut found: Vec<_> = entries.flat_map(|entry| below(entry.path())).collect();
-    found.sort();
-    found
 }
 
 impl Site {

@@ -9,6 +9,8 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use jiff::{SignedDuration, Timestamp};
+use mesto_testing::faketime::{self, Faketime};
+use mesto_testing::folders::{copy, remove};
 use parking_lot::Mutex;
 use tokio::task::JoinSet;
 
@@ -44,7 +46,7 @@ pub(super) struct Site {
     /// Only its processes, ports and folder are used: each machine has its own configuration.
     nodes: Cluster,
     binary: PathBuf,
-    faketime: String,
+    faketime: Faketime,
     clients: Vec<Client>,
     paused: BTreeSet<u64>,
     began: Instant,
@@ -64,27 +66,6 @@ pub(super) struct Site {
     pub(super) old_configs: Vec<(u64, String)>,
 }
 
-/// Replaces the folder `to` with a copy of `from`.
-pub(super) fn copy(from: &Path, to: &Path) {
-    remove(to);
-    let status = Command::new("cp").arg("-a").args([from, to]).status();
-    assert!(status.expect("cp runs").success());
-}
-
-pub(super) fn remove(folder: &Path) {
-    if folder.exists() {
-        fs::remove_dir_all(folder).expect("our own folder");
-    }
-}
-
-fn faketime_library() -> String {
-    let asked = Command::new("faketime")
-        .args(["-m", "-f", "+0", "printenv", "LD_PRELOAD"])
-        .output();
-    let library = String::from_utf8(asked.expect("faketime is installed").stdout);
-    library.expect("a path").trim().to_owned()
-}
-
 impl Site {
     pub(super) async fn set_up(seed: u64, replay: String) -> Self {
         let binary = std::env::var_os("MESTO_BIN");
@@ -92,7 +73,7 @@ impl Site {
             load: JoinSet::new(),
             nodes: Cluster::prepare(3, ""),
             binary: binary.map_or_else(|| env!("CARGO_BIN_EXE_mesto").into(), PathBuf::from),
-            faketime: faketime_library(),
+            faketime: Faketime::find().expect("faketime is installed"),
             clients: Vec::new(),
             paused: BTreeSet::new(),
             began: Instant::now(),
@@ -246,16 +227,18 @@ impl Site {
         self.install(machine, &format!("join {token} --timeout-s 60"));
     }
 
+    fn clock_file(&self, machine: u64) -> PathBuf {
+        self.path(&format!("clock-{machine}"))
+    }
+
     pub(super) fn set_clock(&self, machine: u64, days: i32) {
-        let (draft, file) = (self.path("clock"), self.path(&format!("clock-{machine}")));
-        fs::write(&draft, format!("{days:+}d\n")).expect("our own file");
-        fs::rename(draft, file).expect("our own file");
+        faketime::set_clock(&self.clock_file(machine), &format!("{days:+}d"));
     }
 
     /// Whether the machine has a process, which may be paused.
     pub(super) fn is_running(&self, machine: u64) -> bool {
         let stat = || fs::read_to_string(format!("/proc/{}/stat", self.nodes.pid(machine)));
-        self.nodes.running().contains(&machine) && !stat().expect("our own child").contains(") Z ")
+        self.nodes.runs(machine) && !stat().expect("our own child").contains(") Z ")
     }
 
     /// Starts the machine's node, unless it runs.
@@ -266,15 +249,9 @@ impl Site {
         self.stop(machine);
         self.note(format!("    {machine}$ mesto serve"));
         let mut command = self.command(machine, "serve");
-        command
-            .env("LD_PRELOAD", &self.faketime)
-            .env(
-                "FAKETIME_TIMESTAMP_FILE",
-                self.path(&format!("clock-{machine}")),
-            )
-            .env("FAKETIME_CACHE_DURATION", "1")
-            .env("FAKETIME_DONT_FAKE_MONOTONIC", "1")
-            .env("FAKETIME_DISABLE_SHM", "1");
+        self.faketime
+            .preload(&mut command, &self.clock_file(machine));
+        command.env("FAKETIME_DISABLE_SHM", "1");
         let process = Arc::clone(&self.client(machine).process);
         let _process = process.lock().await;
         self.nodes.spawn_as(machine, command);
@@ -283,7 +260,7 @@ impl Site {
 
     /// Kills the machine's node, if it has one.
     pub(super) fn stop(&mut self, machine: u64) {
-        if self.nodes.running().contains(&machine) {
+        if self.nodes.runs(machine) {
             self.judge.lock().set_silenced(machine, true);
             self.nodes.kill(machine);
             self.paused.remove(&machine);

@@ -3,9 +3,10 @@
 use std::fs;
 use std::time::{Duration, Instant};
 
-use super::archive::files;
+use mesto_testing::folders::{copy, files, remove};
+
 use super::plan::{Kind, Others, Slip};
-use super::site::{MACHINES, SAFE, Site, copy, remove};
+use super::site::{MACHINES, SAFE, Site};
 
 /// How long a wrong clock or a stale file stays.
 const WHILE: Duration = Duration::from_secs(3);
