@@ -2,19 +2,12 @@
 
 use std::time::Duration;
 
-use anyhow::Context as _;
+use mesto_testing::api::{Endpoint, Person};
 use reqwest::{Method, Response};
 use serde_json::{Value, json};
 
 use crate::checker::history::{Action, BookingView, Id, Outcome, Refusal};
-use crate::nodes::{Cluster, OPERATOR};
-
-/// A signed-in user.
-#[derive(Clone, Debug)]
-pub(crate) struct Person {
-    pub(crate) name: Id,
-    pub(crate) token: String,
-}
+use crate::nodes::Cluster;
 
 /// The desks and slots of one epoch. A slot is named by the hour that it starts at, counted from 1970.
 #[derive(Clone, Debug)]
@@ -23,8 +16,6 @@ pub(crate) struct Grid {
     pub(crate) date: jiff::civil::Date,
     pub(crate) slots: Vec<u64>,
 }
-
-const PASSWORD: &str = "a-password-of-chaos";
 
 /// The slug of the space that everybody books in.
 pub(crate) const SPACE: &str = "chaos";
@@ -44,9 +35,7 @@ pub(crate) enum Attempt {
 
 /// The parameters of one attempt.
 pub(crate) struct Request<'a> {
-    pub(crate) http: &'a reqwest::Client,
-    /// `http://HOST:PORT` of the node.
-    pub(crate) node: &'a str,
+    pub(crate) node: &'a Endpoint,
     pub(crate) person: &'a Person,
     pub(crate) grid: &'a Grid,
     pub(crate) action: &'a Action,
@@ -66,19 +55,12 @@ impl Request<'_> {
             (true, false) => "?consistency=local",
             (true, true) => "&consistency=local",
         };
-        let url = format!("{}/api/v1{path}{state}", self.node);
+        let (path, token) = (path + state, Some(&*self.person.token));
         let mut request = self
-            .http
-            .request(method, url)
-            .bearer_auth(&self.person.token);
-        if let Some(key) = self.key {
-            request = request.header("Idempotency-Key", key);
-        }
+            .node
+            .request(method, &path, token, self.key, body.as_ref());
         if let Some(index) = self.min_index {
             request = request.header("Mesto-Min-Index", index);
-        }
-        if let Some(body) = body {
-            request = request.json(&body);
         }
         match request.timeout(self.timeout).send().await {
             Ok(response) => self.conclude(response).await,
@@ -237,61 +219,6 @@ fn time(hour: u64) -> String {
     jiff::Timestamp::from_second(seconds)
         .expect("hours of this century")
         .to_string()
-}
-
-/// Makes the space: open day and night, in UTC, so that all slots are whole hours. Gives the ids of its desks.
-pub(crate) async fn make_space(cluster: &Cluster, desks: usize) -> anyhow::Result<Vec<Id>> {
-    let hours: serde_json::Map<String, Value> = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"]
-        .map(|day| (day.to_owned(), json!([["00:00", "24:00"]])))
-        .into_iter()
-        .collect();
-    let desks: Vec<Value> = (0..desks)
-        .map(|desk| json!({ "label": format!("D-{desk}"), "x": desk, "y": 1 }))
-        .collect();
-    let space = json!({
-        "slug": SPACE, "name": "Chaos", "time_zone": "UTC", "opening_hours": hours, "rules": { "days_ahead": 366 },
-        "halls": [{ "name": "Hall", "plan": { "width": 100, "height": 100 }, "desks": desks }],
-    });
-    let node = cluster.ids()[0];
-    let request = cluster
-        .http
-        .post(cluster.url(node, "/api/v1/admin/spaces"))
-        .bearer_auth(OPERATOR)
-        .json(&space);
-    let made: Value = request.send().await?.error_for_status()?.json().await?;
-    let halls = made["halls"].as_array().context("a space has halls")?;
-    let desks = halls
-        .iter()
-        .flat_map(|hall| hall["desks"].as_array().cloned().unwrap_or_default());
-    let ids: Option<Vec<Id>> = desks
-        .map(|desk| desk["id"].as_str().map(Id::from))
-        .collect();
-    ids.filter(|ids| !ids.is_empty()).context("desks have ids")
-}
-
-/// Registers a person and signs them in.
-pub(crate) async fn make_person(cluster: &Cluster, number: usize) -> anyhow::Result<Person> {
-    let email = format!("client-{number}@example.org");
-    let account = json!({ "email": email, "password": PASSWORD });
-    let ids = cluster.ids();
-    let node = ids[number % ids.len()];
-    let users = cluster
-        .http
-        .post(cluster.url(node, "/api/v1/users"))
-        .json(&account);
-    let user: Value = users.send().await?.error_for_status()?.json().await?;
-    let sessions = cluster
-        .http
-        .post(cluster.url(node, "/api/v1/sessions"))
-        .json(&account);
-    let session: Value = sessions.send().await?.error_for_status()?.json().await?;
-    Ok(Person {
-        name: user["id"].as_str().context("a user has an id")?.into(),
-        token: session["access_token"]
-            .as_str()
-            .context("a session has a token")?
-            .to_owned(),
-    })
 }
 
 /// The value of a node's metric without labels; nothing if the node does not answer now.

@@ -212,11 +212,12 @@ impl Chaos<'_> {
         let from = self.shared.recorder.now();
         let held = self.hold(fault).await?;
         self.cluster.net.heal();
-        self.cluster.ready().await?;
+        self.cluster.try_ready().await?;
         for id in self.cluster.ids() {
             if let Some(status) = self.cluster.exited(id) {
                 anyhow::bail!("node {id} ended by itself with {status}");
             }
+            anyhow::ensure!(self.cluster.runs(id), "node {id} was not started again");
         }
         Ok(Event {
             fault,
@@ -268,7 +269,7 @@ impl Chaos<'_> {
 
     /// The leader, or one of the others.
     async fn target(&mut self, leader: bool) -> anyhow::Result<u64> {
-        let now = self.cluster.leader().await?;
+        let now = self.cluster.try_leader().await?;
         if leader {
             return Ok(now);
         }

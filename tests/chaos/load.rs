@@ -10,9 +10,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
+use mesto_testing::api::{Endpoint, Person};
 use parking_lot::Mutex;
 
-use crate::api::{Attempt, Grid, Person, Request};
+use crate::api::{Attempt, Grid, Request};
 use crate::checker::history::{Action, Answer, Id, Outcome, Refusal};
 use crate::plant::Plant;
 use crate::recorder::{End, Kind, Recorder, Sample};
@@ -26,22 +27,16 @@ const PATIENCE: Duration = Duration::from_millis(450);
 const OPERATION_LIMIT: Duration = Duration::from_secs(12);
 
 pub(crate) struct Shared {
-    pub(crate) http: reqwest::Client,
     pub(crate) recorder: Recorder,
-    /// The ids and addresses of the nodes that clients may use.
-    pub(crate) nodes: Mutex<Vec<(u64, String)>>,
+    /// The nodes that clients may use.
+    pub(crate) nodes: Mutex<Vec<Endpoint>>,
     pub(crate) plant: Option<Plant>,
     keys: AtomicU64,
 }
 
 impl Shared {
-    pub(crate) fn new(
-        http: reqwest::Client,
-        nodes: Vec<(u64, String)>,
-        plant: Option<Plant>,
-    ) -> Self {
+    pub(crate) fn new(nodes: Vec<Endpoint>, plant: Option<Plant>) -> Self {
         Self {
-            http,
             recorder: Recorder::new(),
             nodes: Mutex::new(nodes),
             plant,
@@ -84,7 +79,7 @@ impl Client {
     }
 
     fn choose(&mut self) -> Action {
-        let user = self.person.name.clone();
+        let user = Id::from(&*self.person.id);
         let known: Vec<Id> = self.known.lock().keys().cloned().collect();
         let local = self.rng.one_in(4);
         match self.rng.below(100) {
@@ -216,7 +211,7 @@ impl Client {
     ) -> (Attempt, Option<Answer>) {
         let node = {
             let nodes = self.shared.nodes.lock();
-            nodes[self.node % nodes.len()].1.clone()
+            nodes[self.node % nodes.len()].clone()
         };
         // A planted bug: another key with each try, while the history says that it was the same.
         let other_key = self.shared.plant == Some(Plant::ForgottenKeys) && number > 1;
@@ -229,7 +224,6 @@ impl Client {
         });
         let stale = self.shared.plant == Some(Plant::StaleReads) && !action.is_write();
         let request = Request {
-            http: &self.shared.http,
             node: &node,
             person: &self.person,
             grid: &self.grid,

@@ -6,9 +6,10 @@
 use std::time::{Duration, Instant};
 
 use futures_util::future::join_all;
+use mesto_testing::api::Person;
 use serde_json::json;
 
-use crate::api::{Person, SPACE};
+use crate::api::SPACE;
 use crate::nodes::{Cluster, WRITE_MS};
 
 /// How many ask one node at a time.
@@ -46,11 +47,11 @@ impl Probe {
         for node in nodes {
             let local = format!("/api/v1/spaces/{SPACE}?consistency=local");
             anyhow::ensure!(
-                cluster.answers(*node, "/livez", 200).await,
+                cluster.answers(*node, "/livez").await,
                 "node {node} without a quorum is not alive"
             );
             anyhow::ensure!(
-                cluster.answers(*node, &local, 200).await,
+                cluster.answers(*node, &local).await,
                 "node {node} refuses a local read"
             );
         }

@@ -8,13 +8,15 @@ use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
 use clap::ValueEnum as _;
+use mesto_testing::api::Person;
 use parking_lot::Mutex;
+use reqwest::Method;
 use serde_json::json;
 use tokio::task::JoinHandle;
 
 use crate::Options;
-use crate::api::{self, Grid, Person};
-use crate::checker::history::{Action, Outcome};
+use crate::api::{self, Grid};
+use crate::checker::history::{Action, Id, Outcome};
 use crate::faults::{Chaos, Event, Fault, Schedule};
 use crate::judge::{self, Judgement};
 use crate::load::{Client, Shared};
@@ -123,7 +125,7 @@ struct World {
     shared: Arc<Shared>,
     probe: Probe,
     people: Vec<Person>,
-    desks: Vec<crate::checker::history::Id>,
+    desks: Vec<Id>,
 }
 
 async fn whole(
@@ -207,7 +209,7 @@ async fn whole(
                 .map(|fault| format!("epoch {}{kept}: {fault}", judgement.epoch)),
         );
     }
-    failures.extend(world.cluster.panics()?);
+    failures.extend(world.cluster.panics());
     let samples = world.shared.recorder.samples();
     let calm = stats::calm(&samples, &stalls);
     if options.plant.is_none() && failures.is_empty() {
@@ -304,17 +306,12 @@ impl World {
         let cluster = Cluster::start(nodes, options.nodes, small_disk, tools)
             .await
             .with_context(|| format!("the cluster did not start; see {}", nodes.display()))?;
-        let desks = api::make_space(&cluster, DESKS)
-            .await
-            .context("the space could not be made")?;
+        let desks = cluster.try_space(api::SPACE, DESKS).await?;
+        let desks: Vec<Id> = desks.into_iter().map(Id::from).collect();
         let mut people = Vec::new();
         // Two clients act for each person.
-        for number in 0..usize::try_from(options.clients.div_ceil(2))? + 1 {
-            people.push(
-                api::make_person(&cluster, number)
-                    .await
-                    .context("a person could not be made")?,
-            );
+        for number in 0..=options.clients.div_ceil(2) {
+            people.push(cluster.try_person(&format!("client-{number}")).await?);
         }
         let person = people.pop().context("there is a person")?;
         let far = api::grid(&desks, 360)?;
@@ -326,11 +323,7 @@ impl World {
             starts_at,
         };
         probe.must_work(&cluster).await?;
-        let shared = Arc::new(Shared::new(
-            cluster.http.clone(),
-            cluster.addresses(),
-            options.plant,
-        ));
+        let shared = Arc::new(Shared::new(cluster.endpoints(), options.plant));
         Ok(Self {
             cluster,
             shared,
@@ -430,8 +423,8 @@ impl World {
         options: &Options,
         epoch: u64,
     ) -> anyhow::Result<()> {
-        self.cluster.ready().await?;
-        self.cluster.converge().await?;
+        self.cluster.try_ready().await?;
+        self.cluster.try_converge().await?;
         let mut clients = self.clients(options, epoch, grid);
         for node in 0..self.cluster.ids().len() {
             let look = Action::Availability {
@@ -449,7 +442,7 @@ impl World {
                 }
                 let list = Action::List {
                     local: false,
-                    user: client.person.name.clone(),
+                    user: Id::from(&*client.person.id),
                 };
                 let listed = client
                     .execute(&list, false)
@@ -475,16 +468,9 @@ impl World {
 
     /// Cancels a booking of a day that is over for us, so that lists stay short. Not part of the history.
     async fn give_up(&self, person: &Person, booking: &str) -> anyhow::Result<()> {
-        let node = self.cluster.ids()[0];
-        let path = self
-            .cluster
-            .url(node, &format!("/api/v1/bookings/{booking}/cancel"));
-        let request = self
-            .cluster
-            .http
-            .post(path)
-            .bearer_auth(&person.token)
-            .json(&json!({}));
+        let node = &self.cluster.endpoints()[0];
+        let (path, body) = (format!("/bookings/{booking}/cancel"), json!({}));
+        let request = node.request(Method::POST, &path, Some(&person.token), None, Some(&body));
         request
             .timeout(Duration::from_secs(10))
             .send()

@@ -3,12 +3,12 @@
 //! A thread of its own wants to run every few milliseconds and notes when it could not. The time that clients waited
 //! meanwhile says nothing about the cluster and is left out of its figures; the report tells how long it was. Nothing
 //! is left out of the history, since a pause excuses no wrong answer. Limits of time, too, count only time in which the
-//! machine ran ([`Deadline`]).
+//! machine ran ([`mesto_testing::waits::Deadline`]).
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::JoinHandle;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use crate::load::Shared;
 
@@ -34,30 +34,4 @@ pub(crate) fn watch(shared: Arc<Shared>, stop: Arc<AtomicBool>) -> JoinHandle<Ve
         }
         stalls
     })
-}
-
-/// A limit of time, for something that is looked at again and again.
-pub(crate) struct Deadline {
-    left: Duration,
-    last: Instant,
-}
-
-impl Deadline {
-    /// The most that counts between two looks. No look takes longer by itself than a request may.
-    const STEP: Duration = Duration::from_millis(2_500);
-
-    pub(crate) fn of(limit: Duration) -> Self {
-        Self {
-            left: limit,
-            last: Instant::now(),
-        }
-    }
-
-    /// Whether the time is up.
-    pub(crate) fn is_over(&mut self) -> bool {
-        let passed = self.last.elapsed().min(Self::STEP);
-        self.last = Instant::now();
-        self.left = self.left.saturating_sub(passed);
-        self.left.is_zero()
-    }
 }

@@ -1,13 +1,15 @@
 //! Finds the external tools that some faults need: libfaketime, strace and mount.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Stdio};
+
+use mesto_testing::faketime::Faketime;
 
 /// The tools that are available. Faults that need a missing tool are skipped, and the report says so.
 #[derive(Clone, Debug)]
 pub(crate) struct Tools {
     /// libfaketime, which sets clocks.
-    pub(crate) faketime: Option<PathBuf>,
+    pub(crate) faketime: Option<Faketime>,
     /// Whether `strace` may interfere with processes.
     pub(crate) strace: bool,
     /// Whether a small file system can be mounted.
@@ -18,37 +20,12 @@ impl Tools {
     /// Looks; `scratch` is a folder to try mounts in.
     pub(crate) fn found(scratch: &Path) -> Self {
         Self {
-            faketime: faketime(),
+            faketime: Faketime::find(),
             strace: strace(),
             tmpfs: mount(&scratch.join("mount-test"), 1)
                 .is_ok_and(|()| unmount(&scratch.join("mount-test"))),
         }
     }
-}
-
-fn faketime() -> Option<PathBuf> {
-    let folders = ["x86_64-linux-gnu", "aarch64-linux-gnu", "."];
-    let candidates = folders.map(|folder| {
-        Path::new("/usr/lib")
-            .join(folder)
-            .join("faketime/libfaketimeMT.so.1")
-    });
-    let library = candidates.into_iter().find(|path| path.is_file())?;
-    // Trust it only if it does what it is for, and leaves the monotonic clock alone.
-    let date = Command::new("date")
-        .arg("+%s")
-        .env("LD_PRELOAD", &library)
-        .env("FAKETIME", "+3600s")
-        .output()
-        .ok()?;
-    let then: u64 = String::from_utf8(date.stdout).ok()?.trim().parse().ok()?;
-    let now = std::time::SystemTime::now()
-        .duration_since(std::time::UNIX_EPOCH)
-        .ok()?
-        .as_secs();
-    (now + 3_500..now + 3_700)
-        .contains(&then)
-        .then_some(library)
 }
 
 fn strace() -> bool {

@@ -2,11 +2,10 @@
 
 use std::fs;
 use std::io::Write as _;
-use std::path::Path;
-use std::process::Command;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use mesto_testing::folders::copy;
 
 use super::{Chaos, Held};
 
@@ -32,7 +31,7 @@ impl Chaos<'_> {
         let id = self.target(leader).await?;
         self.cluster.trace(id, "error=EIO").await?;
         // A write that is not durable must not be acknowledged, and a disk that failed once cannot be trusted again.
-        let status = self.cluster.ended(id, STOP_LIMIT).await?;
+        let status = self.cluster.ended(id, STOP_LIMIT)?;
         anyhow::ensure!(
             status.code() == Some(FAILED),
             "node {id} lost its disk, and ended with {status} instead of an error"
@@ -47,19 +46,14 @@ impl Chaos<'_> {
             .cluster
             .small_disk()
             .context("no node has a small disk")?;
-        let ballast = self
-            .cluster
-            .data(id)
-            .parent()
-            .expect("a folder")
-            .join("ballast");
+        let ballast = self.cluster.disk(id).join("ballast");
         let mut file = fs::File::create(&ballast)?;
         let piece = vec![0x5a; 64 << 10];
         while file.write_all(&piece).is_ok() {}
         while file.write_all(&piece[..512]).is_ok() {}
         drop(file);
         // A node may live on while what it has reserved lasts; then it must stop rather than pretend.
-        let ended = self.cluster.ended(id, Duration::from_secs(8)).await;
+        let ended = self.cluster.ended(id, Duration::from_secs(8));
         fs::remove_file(&ballast)?;
         let ended = match ended {
             Ok(status) => Some(status),
@@ -85,8 +79,8 @@ impl Chaos<'_> {
         let data = self.cluster.data(id);
         let aside = tempfile::tempdir()?;
         let older = aside.path().join("data");
-        self.cluster.terminate(id).await?;
-        copy_directory(&data, &older)?;
+        self.cluster.try_terminate(id)?;
+        copy(&data, &older);
         // The copy has nothing beyond this index.
         let leader = self.target(true).await?;
         let copied = self.least(&[leader], "last_log").await?;
@@ -95,9 +89,8 @@ impl Chaos<'_> {
         self.pass(500, 1_500).await;
 
         let had = self.least(&[id], "applied").await?;
-        self.cluster.terminate(id).await?;
-        fs::remove_dir_all(&data)?;
-        copy_directory(&older, &data)?;
+        self.cluster.try_terminate(id)?;
+        copy(&older, &data);
         self.cluster.spawn(id).await?;
         self.await_applied(id, had + 1).await?;
         let note = format!("it went back from {had} to {copied} or less, and caught up");
@@ -110,12 +103,6 @@ impl Chaos<'_> {
             applied.is_ok_and(|applied| applied >= index)
         };
         let what = format!("node {id} applies entry {index}");
-        self.cluster.until(&what, has_applied).await
+        self.cluster.try_until(&what, has_applied).await
     }
-}
-
-fn copy_directory(from: &Path, to: &Path) -> anyhow::Result<()> {
-    let status = Command::new("cp").arg("-a").args([from, to]).status()?;
-    anyhow::ensure!(status.success(), "cannot copy {}", from.display());
-    Ok(())
 }

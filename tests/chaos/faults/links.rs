@@ -209,9 +209,9 @@ impl Chaos<'_> {
         // A restart makes the leader open new connections over the distance.
         for follower in self.others(leader) {
             self.pass(1_000, 1_500).await;
-            self.cluster.terminate(follower).await?;
+            self.cluster.try_terminate(follower)?;
             self.cluster.spawn(follower).await?;
-            self.cluster.ready().await?;
+            self.cluster.try_ready().await?;
         }
         self.pass(1_000, 1_500).await;
         let now = self.least(&[leader], "term").await?;

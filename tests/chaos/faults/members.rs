@@ -9,7 +9,7 @@ impl Chaos<'_> {
     pub(super) async fn replace(&mut self) -> anyhow::Result<Held> {
         let leader = self.rng.one_in(3);
         let old = self.target(leader).await?;
-        self.cluster.kill(old)?;
+        self.cluster.kill(old);
         let new = self.join(old).await?;
         self.leave(old).await?;
         Ok(self.held(
@@ -20,14 +20,14 @@ impl Chaos<'_> {
 
     pub(super) async fn wiped_disk(&mut self) -> anyhow::Result<Held> {
         let old = self.target(false).await?;
-        self.cluster.kill(old)?;
+        self.cluster.kill(old);
         fs::remove_dir_all(self.cluster.data(old))?;
         self.cluster.spawn(old).await?;
         // Whether it ends or waits, it must not be taken for the node that it was.
         let deadline = std::time::Instant::now() + Duration::from_millis(2_500);
         let mut looks = 0;
         while std::time::Instant::now() < deadline && self.cluster.exited(old).is_none() {
-            let serves = self.cluster.answers(old, "/readyz", 200).await;
+            let serves = self.cluster.answers(old, "/readyz").await;
             anyhow::ensure!(
                 !serves,
                 "node {old} lost its disk, came back empty, and was let in again"
@@ -40,15 +40,16 @@ impl Chaos<'_> {
         } else {
             "it ended"
         };
-        let refused = self.cluster.log_end(old, 200);
+        let refused = self.cluster.logged(old);
         let new = self.join(old).await?;
         if self.cluster.runs(old) {
-            self.cluster.kill(old)?;
+            self.cluster.kill(old);
         }
         self.leave(old).await?;
         let told = refused
             .lines()
             .rev()
+            .take(200)
             .find(|line| line.contains("ERROR") || line.contains("WARN"));
         let told = told.unwrap_or("nothing").to_owned();
         Ok(self.held(
@@ -59,37 +60,21 @@ impl Chaos<'_> {
 
     /// A new node, under a number that was never used, joins in place of `old`.
     async fn join(&mut self, old: u64) -> anyhow::Result<u64> {
-        let new = self.cluster.unused_id();
-        self.cluster.prepare(new)?;
+        let new = self.cluster.extend()?;
         if self.cluster.small_disk() == Some(old) {
             self.cluster.mount_small_disk(new)?;
         }
         self.cluster.spawn(new).await?;
-        self.cluster
-            .until("the new node lives", || {
-                self.cluster.answers(new, "/livez", 200)
-            })
-            .await?;
-        let (peer, http) = self.cluster.peer_and_http(new);
-        self.cluster.mesto(&[
-            "cluster",
-            "add-node",
-            "--id",
-            &new.to_string(),
-            "--http",
-            &http,
-            "--peer",
-            &peer,
-        ])?;
-        self.cluster.joined(new);
+        self.cluster.try_answering(new, "/livez").await?;
+        self.cluster.try_add(new, &[])?;
         Ok(new)
     }
 
     async fn leave(&mut self, old: u64) -> anyhow::Result<()> {
         self.cluster
-            .mesto(&["cluster", "remove-node", "--id", &old.to_string()])?;
-        self.cluster.left(old)?;
-        *self.shared.nodes.lock() = self.cluster.addresses();
-        self.cluster.ready().await
+            .try_done(&["cluster", "remove-node", "--id", &old.to_string()])?;
+        self.cluster.forget(old);
+        *self.shared.nodes.lock() = self.cluster.endpoints();
+        self.cluster.try_ready().await
     }
 }

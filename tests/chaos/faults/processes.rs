@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use anyhow::Context as _;
+use mesto_testing::processes::OPERATOR;
+use mesto_testing::waits::Deadline;
 
 use super::{Chaos, Held};
 use crate::api::metric;
-use crate::nodes::OPERATOR;
-use crate::stalls::Deadline;
 
 /// How many entries stay in a log after a snapshot, by the nodes' configuration.
 const RETAINED_ENTRIES: u64 = 200;
@@ -15,7 +15,7 @@ const RETAINED_ENTRIES: u64 = 200;
 impl Chaos<'_> {
     pub(super) async fn kill(&mut self, leader: bool) -> anyhow::Result<Held> {
         let id = self.target(leader).await?;
-        self.cluster.kill(id)?;
+        self.cluster.kill(id);
         self.pass(300, 3_000).await;
         self.cluster.spawn(id).await?;
         Ok(self.held(vec![id], ""))
@@ -24,7 +24,7 @@ impl Chaos<'_> {
     pub(super) async fn kill_all(&mut self) -> anyhow::Result<Held> {
         let ids = self.cluster.ids();
         for id in &ids {
-            self.cluster.kill(*id)?;
+            self.cluster.kill(*id);
         }
         self.pass(0, 1_000).await;
         for id in &ids {
@@ -35,7 +35,7 @@ impl Chaos<'_> {
 
     pub(super) async fn stop_leader(&mut self) -> anyhow::Result<Held> {
         let id = self.target(true).await?;
-        self.cluster.terminate(id).await?;
+        self.cluster.try_terminate(id)?;
         self.pass(300, 2_000).await;
         self.cluster.spawn(id).await?;
         Ok(self.held(vec![id], ""))
@@ -44,27 +44,27 @@ impl Chaos<'_> {
     pub(super) async fn rolling_restart(&mut self) -> anyhow::Result<Held> {
         let ids = self.cluster.ids();
         for id in &ids {
-            self.cluster.terminate(*id).await?;
+            self.cluster.try_terminate(*id)?;
             self.cluster.spawn(*id).await?;
-            self.cluster.ready().await?;
+            self.cluster.try_ready().await?;
         }
         Ok(self.held(ids, ""))
     }
 
     pub(super) async fn pause(&mut self, leader: bool) -> anyhow::Result<Held> {
         let id = self.target(leader).await?;
-        self.cluster.pause(id, true)?;
+        self.cluster.pause(id, true);
         self.pass(600, 4_000).await;
-        self.cluster.pause(id, false)?;
+        self.cluster.pause(id, false);
         Ok(self.held(vec![id], ""))
     }
 
     pub(super) async fn clock(&mut self, leader: bool, seconds: i64) -> anyhow::Result<Held> {
         let id = self.target(leader).await?;
-        self.cluster.set_clock(id, seconds)?;
+        self.cluster.set_clock(id, seconds);
         self.await_clock(id, seconds).await?;
         self.pass(500, 2_000).await;
-        self.cluster.set_clock(id, 0)?;
+        self.cluster.set_clock(id, 0);
         self.await_clock(id, 0).await?;
         Ok(self.held(vec![id], format!("{seconds:+} s")))
     }
@@ -91,7 +91,7 @@ impl Chaos<'_> {
     pub(super) async fn hand_over(&mut self) -> anyhow::Result<Held> {
         let to = self.target(false).await?;
         self.cluster
-            .mesto(&["cluster", "transfer-leader", "--to", &to.to_string()])?;
+            .try_done(&["cluster", "transfer-leader", "--to", &to.to_string()])?;
         self.pass(300, 1_000).await;
         Ok(self.held(vec![to], ""))
     }
@@ -106,8 +106,8 @@ impl Chaos<'_> {
 
     pub(super) async fn long_outage(&mut self) -> anyhow::Result<Held> {
         let id = self.target(false).await?;
-        self.cluster.kill(id)?;
-        let leader = self.cluster.leader().await?;
+        self.cluster.kill(id);
+        let leader = self.cluster.try_leader().await?;
         let had = self.least(&[leader], "last_log").await?;
         // None of the others may have what it lacks, since any of them may lead when it comes back.
         let others: Vec<u64> = self
@@ -130,10 +130,10 @@ impl Chaos<'_> {
         let again = self.rng.one_in(2);
         if again {
             self.pass(50, 700).await;
-            self.cluster.kill(id)?;
+            self.cluster.kill(id);
             self.cluster.spawn(id).await?;
         }
-        self.cluster.ready().await?;
+        self.cluster.try_ready().await?;
         let view = self
             .cluster
             .view(id)
@@ -159,16 +159,16 @@ impl Chaos<'_> {
         self.lossy_and_slow();
         self.pass(500, 1_500).await;
         let leader = self.target(true).await?;
-        self.cluster.kill(leader)?;
+        self.cluster.kill(leader);
         let paused = self.target(false).await.ok().filter(|id| *id != leader);
         if let Some(id) = paused {
-            self.cluster.pause(id, true)?;
+            self.cluster.pause(id, true);
         }
         self.pass(300, 1_500).await;
         self.cluster.spawn(leader).await?;
         self.pass(300, 1_500).await;
         if let Some(id) = paused {
-            self.cluster.pause(id, false)?;
+            self.cluster.pause(id, false);
         }
         self.pass(300, 1_500).await;
         self.cluster.net.heal();
