@@ -69,6 +69,13 @@ pub(crate) struct Sample {
     pub(crate) end: End,
 }
 
+impl Sample {
+    /// The nanoseconds from the first try to the answer that settled the operation, if one came.
+    pub(crate) fn latency(&self) -> Option<u64> {
+        matches!(self.end, End::Done | End::Refused).then(|| self.until - self.from)
+    }
+}
+
 /// How an operation ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum End {

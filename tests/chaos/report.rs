@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 
 use crate::faults::{Event, Fault, Reach};
 use crate::judge::Judgement;
-use crate::recorder::Sample;
+use crate::recorder::{End, Kind, Sample};
 use crate::stalls::Stall;
-use crate::stats::{self, Availability, Percentiles};
+use crate::stats::{self, Percentiles, SERVED_NS, Share};
 
 pub(crate) struct Run {
     pub(crate) command: String,
@@ -87,14 +87,12 @@ fn outcome(run: &Run) -> Section {
 }
 
 fn availability(run: &Run) -> Section {
-    let found = stats::availability(&run.calm, &run.events);
-    let percent = Availability::percent;
-    let row = |what: &str, served: u64, all: u64| {
+    let row = |what: &str, share: Share| {
         vec![
             what.to_owned(),
-            all.to_string(),
-            (all - served).to_string(),
-            format!("{:.3} %", percent(served, all)),
+            share.all.to_string(),
+            (share.all - share.served).to_string(),
+            format!("{:.3} %", share.percent()),
         ]
     };
     Section {
@@ -108,13 +106,11 @@ fn availability(run: &Run) -> Section {
         rows: vec![
             row(
                 "while one node at a time fails",
-                found.one_node_served,
-                found.one_node_all,
+                Share::with_one_node_failing(&run.calm, &run.events),
             ),
             row(
                 "over all, faults of the network and loss of the majority included",
-                found.served,
-                found.all,
+                Share::of(&run.calm),
             ),
         ],
     }
@@ -190,20 +186,23 @@ fn faults(run: &Run) -> Section {
 }
 
 fn operations(run: &Run) -> Section {
-    let tallies = stats::by_kind(&run.samples);
-    let row = |(kind, tally): (&crate::recorder::Kind, &stats::Tally)| {
-        vec![
-            kind.name().to_owned(),
-            tally.done.to_string(),
-            tally.refused.to_string(),
-            tally.retried.to_string(),
-            tally.late.to_string(),
-            tally.unanswered.to_string(),
-            tally.given_up.to_string(),
-            ms(tally.latency.p50),
-            ms(tally.latency.p99),
-            ms(tally.latency.max),
-        ]
+    let row = |kind: Kind| {
+        let samples = || run.samples.iter().filter(move |sample| sample.kind == kind);
+        let ended = |end| samples().filter(|sample| sample.end == end).count();
+        let times: Vec<u64> = samples().filter_map(Sample::latency).collect();
+        let counts = [
+            ended(End::Done),
+            ended(End::Refused),
+            samples().filter(|sample| sample.tries > 1).count(),
+            times.iter().filter(|ns| **ns > SERVED_NS).count(),
+            ended(End::Unanswered),
+            ended(End::GivenUp),
+        ];
+        let latency = Percentiles::of(times);
+        let mut row = vec![kind.name().to_owned()];
+        row.extend(counts.map(|count| count.to_string()));
+        row.extend([latency.p50, latency.p99, latency.max].map(ms));
+        row
     };
     Section {
         title: "Operations",
@@ -221,7 +220,7 @@ fn operations(run: &Run) -> Section {
             "p99",
             "max",
         ],
-        rows: tallies.iter().map(row).collect(),
+        rows: Kind::ALL.map(row).into(),
     }
 }
 

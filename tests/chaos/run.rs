@@ -26,7 +26,7 @@ use crate::recorder::{End, Kind};
 use crate::report::{self, Run};
 use crate::rng::Rng;
 use crate::stalls;
-use crate::stats;
+use crate::stats::{self, Share};
 use crate::tools::{self, Tools};
 
 const EPOCH: Duration = Duration::from_secs(120);
@@ -84,7 +84,6 @@ fn tell(options: &Options, run: &Run, page: &Path) -> bool {
     for (fault, why) in &run.skipped {
         println!("SKIPPED: {}: {why}", fault.name());
     }
-    let found = stats::availability(&run.calm, &run.events);
     println!(
         "{} operations, {} faults of {} kinds; served within 2 s: {:.3} % while one node at a time failed, {:.3} % over all",
         run.samples.len(),
@@ -94,8 +93,8 @@ fn tell(options: &Options, run: &Run, page: &Path) -> bool {
             .map(|event| event.fault)
             .collect::<BTreeSet<_>>()
             .len(),
-        stats::Availability::percent(found.one_node_served, found.one_node_all),
-        stats::Availability::percent(found.served, found.all),
+        Share::with_one_node_failing(&run.calm, &run.events).percent(),
+        Share::of(&run.calm).percent(),
     );
     for (from, until) in &run.stalls {
         let (at, length) = (*from as f64 / 1e9, (until - from) as f64 / 1e9);
@@ -278,8 +277,7 @@ fn too_little(
     {
         found.push(format!("{} never came", fault.name()));
     }
-    let available = stats::availability(samples, events);
-    let percent = stats::Availability::percent(available.one_node_served, available.one_node_all);
+    let percent = Share::with_one_node_failing(samples, events).percent();
     if percent < options.least_available {
         found.push(format!("only {percent:.3} % of operations were served within 2 s while one node at a time failed"));
     }

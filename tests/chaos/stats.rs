@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::faults::{Event, Fault, Reach};
-use crate::recorder::{End, Kind, Sample};
+use crate::recorder::{End, Sample};
 use crate::stalls::Stall;
 
 /// An operation that is settled within so long counts as served.
@@ -38,44 +38,6 @@ impl Percentiles {
     }
 }
 
-/// The counts for one kind of operation.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Tally {
-    pub(crate) done: u64,
-    pub(crate) refused: u64,
-    pub(crate) late: u64,
-    pub(crate) unanswered: u64,
-    pub(crate) given_up: u64,
-    pub(crate) retried: u64,
-    pub(crate) latency: Percentiles,
-}
-
-pub(crate) fn by_kind(samples: &[Sample]) -> BTreeMap<Kind, Tally> {
-    let tally = |kind: Kind| {
-        let mut tally = Tally::default();
-        let mut times = Vec::new();
-        for sample in samples.iter().filter(|sample| sample.kind == kind) {
-            tally.retried += u64::from(sample.tries > 1);
-            match sample.end {
-                End::Done => tally.done += 1,
-                End::Refused => tally.refused += 1,
-                End::Unanswered => tally.unanswered += 1,
-                End::GivenUp => tally.given_up += 1,
-            }
-            if matches!(sample.end, End::Done | End::Refused) {
-                tally.late += u64::from(sample.until - sample.from > SERVED_NS);
-                times.push(sample.until - sample.from);
-            }
-        }
-        tally.latency = Percentiles::of(times);
-        tally
-    };
-    Kind::ALL
-        .into_iter()
-        .map(|kind| (kind, tally(kind)))
-        .collect()
-}
-
 /// The operations that no stall of the machine touched.
 pub(crate) fn calm(samples: &[Sample], stalls: &[Stall]) -> Vec<Sample> {
     let stalled = |sample: &Sample| {
@@ -89,44 +51,43 @@ pub(crate) fn calm(samples: &[Sample], stalls: &[Stall]) -> Vec<Sample> {
         .collect()
 }
 
-/// The share of careful clients' operations that were settled within two seconds: of all of them, and of those
-/// unaffected by any fault that takes away more than one node.
+/// The share of careful clients' operations that were settled within two seconds.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Availability {
+pub(crate) struct Share {
     pub(crate) served: u64,
     pub(crate) all: u64,
-    pub(crate) one_node_served: u64,
-    pub(crate) one_node_all: u64,
 }
 
-impl Availability {
-    pub(crate) fn percent(served: u64, all: u64) -> f64 {
-        if all == 0 {
+impl Share {
+    /// The share among all operations.
+    pub(crate) fn of<'a>(samples: impl IntoIterator<Item = &'a Sample>) -> Self {
+        let mut share = Self::default();
+        for sample in samples {
+            share.all += u64::from(sample.end != End::GivenUp);
+            share.served += u64::from(sample.latency().is_some_and(|ns| ns <= SERVED_NS));
+        }
+        share
+    }
+
+    /// The share among the operations that no fault of more than one node touched.
+    pub(crate) fn with_one_node_failing(samples: &[Sample], events: &[Event]) -> Self {
+        let wide = |event: &&Event| event.fault.reach() != Reach::OneNode;
+        let times = |event: &Event| (event.from, event.recovered + AFTER_NS);
+        let wide: Vec<_> = events.iter().filter(wide).map(times).collect();
+        Self::of(samples.iter().filter(|sample| {
+            !wide
+                .iter()
+                .any(|(from, until)| sample.from < *until && sample.until > *from)
+        }))
+    }
+
+    pub(crate) fn percent(self) -> f64 {
+        if self.all == 0 {
             100.0
         } else {
-            served as f64 * 100.0 / all as f64
+            self.served as f64 * 100.0 / self.all as f64
         }
     }
-}
-
-pub(crate) fn availability(samples: &[Sample], events: &[Event]) -> Availability {
-    let wide: Vec<&Event> = events
-        .iter()
-        .filter(|event| event.fault.reach() != Reach::OneNode)
-        .collect();
-    let mut found = Availability::default();
-    for sample in samples.iter().filter(|sample| sample.end != End::GivenUp) {
-        let settled = matches!(sample.end, End::Done | End::Refused);
-        let served = settled && sample.until - sample.from <= SERVED_NS;
-        let hit = wide
-            .iter()
-            .any(|event| sample.from < event.recovered + AFTER_NS && sample.until > event.from);
-        found.all += 1;
-        found.served += u64::from(served);
-        found.one_node_all += u64::from(!hit);
-        found.one_node_served += u64::from(!hit && served);
-    }
-    found
 }
 
 /// For each event the longest time that a careful client waited for one write: from its first try to the answer that
