@@ -204,6 +204,9 @@ fn complete_operation(path: &str, method: &str, operation: &mut Map<String, Valu
     let method = Method::from_bytes(method.to_uppercase().as_bytes()).unwrap_or(Method::GET);
     let mut codes = common_codes(path, &method, operation);
     let has_etag = takes(operation, "If-Match") || takes(operation, "If-None-Match");
+    if let Some(body) = operation.get_mut("requestBody") {
+        without_null_body(body);
+    }
     let parameters = operation.entry("parameters").or_insert_with(|| json!([]));
     let mut names_something = path.contains('{');
     if let Some(parameters) = parameters.as_array_mut() {
@@ -285,6 +288,15 @@ fn without_null(schema: &mut Value) {
     let mut others = kinds.into_iter().filter(|kind| kind != "null");
     if let (Some(only), None) = (others.next(), others.next()) {
         schema["type"] = only;
+    }
+}
+
+/// An optional body may be absent, but not `null`. With `null` in its schema, a generated Python client cannot leave it out.
+fn without_null_body(body: &mut Value) {
+    if let Some(schema) = body.pointer_mut("/content/application~1json/schema")
+        && schema["oneOf"][1] == json!({"type": "null"})
+    {
+        *schema = schema["oneOf"][0].take();
     }
 }
 

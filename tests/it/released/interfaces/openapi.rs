@@ -118,6 +118,8 @@ impl<'a> Walk<'a> {
             required.for_each(|name| surface.offer(format!("{at} always has {name}")));
             return;
         }
+        // The releases described an optional body as nullable, but refused `null` as a body.
+        let types = types.filter(|name| !(*name == "null" && at.ends_with(" $")));
         types.for_each(|name| surface.offer(format!("{at} may be {name}")));
         required.for_each(|name| surface.demand(at, format!("requires {name}")));
         for keyword in ["enum", "pattern"] {
