@@ -53,8 +53,6 @@ pub(crate) struct Cluster {
     /// The nodes whose data is on a small file system: one, or two while another takes its place.
     small_disks: Vec<u64>,
     small_disk_mb: u64,
-    /// Every process that was started as a node.
-    started: Vec<u32>,
 }
 
 impl Deref for Cluster {
@@ -90,7 +88,6 @@ impl Cluster {
             tracers: BTreeMap::new(),
             small_disks: Vec::new(),
             small_disk_mb: small_disk.megabytes,
-            started: Vec::new(),
         };
         for _ in 0..size {
             cluster.extend()?;
@@ -159,7 +156,6 @@ impl Cluster {
             faketime.preload(&mut command, &self.clock_file(id));
         }
         self.nodes.spawn_as(id, command);
-        self.started.push(self.pid(id));
         self.net.register(id, self.pid(id));
         let (proxy, peer) = self.peer_ports(id);
         let target = SocketAddr::from(([127, 0, 0, 1], peer));
@@ -293,14 +289,6 @@ impl Drop for Cluster {
                 self.kill(id);
             }
             self.unmount_small_disk(id);
-        }
-        // libfaketime leaves its shared memory behind where a process was killed.
-        for (pid, kind) in self
-            .started
-            .iter()
-            .flat_map(|pid| [(pid, "sem.faketime_sem"), (pid, "faketime_shm")])
-        {
-            let _ = fs::remove_file(format!("/dev/shm/{kind}_{pid}"));
         }
     }
 }

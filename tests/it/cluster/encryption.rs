@@ -124,7 +124,7 @@ async fn peers_switch_to_tls_with_the_format_and_then_show_no_data() {
     // This copy of node 3 is one that was down while the format rose.
     cluster.terminate(3);
     let missed = cluster.folder().join("missed");
-    super::health::copy(&cluster.data(3), &missed);
+    mesto_testing::folders::copy(&cluster.data(3), &missed);
     cluster.spawn(3);
     cluster.ready().await;
 

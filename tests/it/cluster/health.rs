@@ -1,9 +1,8 @@
 //! Tests of how real nodes report faults: in `/readyz`, in the log and in a metric.
 
 use std::fs;
-use std::path::Path;
-use std::process::Command;
 
+use mesto_testing::folders::copy;
 use serde_json::Value;
 
 use super::processes::{Cluster, OPERATOR};
@@ -39,11 +38,6 @@ async fn cause_of(cluster: &Cluster, id: u64, kind: &str) -> String {
         .await;
     assert!(cluster.logged(id).contains(kind));
     cause().await.expect("it lasts")
-}
-
-pub(super) fn copy(from: &Path, to: &Path) {
-    let copied = Command::new("cp").arg("-a").args([from, to]).status();
-    assert!(copied.is_ok_and(|status| status.success()));
 }
 
 #[tokio::test(flavor = "multi_thread")]

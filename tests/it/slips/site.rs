@@ -251,7 +251,6 @@ impl Site {
         let mut command = self.command(machine, "serve");
         self.faketime
             .preload(&mut command, &self.clock_file(machine));
-        command.env("FAKETIME_DISABLE_SHM", "1");
         let process = Arc::clone(&self.client(machine).process);
         let _process = process.lock().await;
         self.nodes.spawn_as(machine, command);

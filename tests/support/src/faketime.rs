@@ -52,3 +52,10 @@ pub fn set_clock(file: &Path, offset: &str) {
     fs::write(&draft, format!("{offset}\n")).expect("our own file");
     fs::rename(draft, file).expect("our own file");
 }
+
+/// Removes the shared memory that libfaketime leaves behind when its process is killed.
+pub(crate) fn clean_up_after(pid: u32) {
+    for kind in ["sem.faketime_sem", "faketime_shm"] {
+        let _ = fs::remove_file(format!("/dev/shm/{kind}_{pid}"));
+    }
+}

@@ -387,7 +387,7 @@ impl Cluster {
     /// Waits for the end of node `id`, which was signalled or has ended. The node can then be started again.
     pub fn reap(&mut self, id: u64) -> ExitStatus {
         let child = self.node_mut(id).child.take().expect("it runs");
-        child.into_inner().wait().expect("our own child")
+        wait_for(child.into_inner()).expect("our own child")
     }
 }
 
@@ -396,12 +396,18 @@ impl Drop for Cluster {
         for child in self.nodes.iter_mut().filter_map(|node| node.child.take()) {
             let mut child = child.into_inner();
             let _ = child.kill();
-            let _ = child.wait();
+            let _ = wait_for(child);
         }
         if std::thread::panicking() {
             eprint!("{}", self.log_tails());
         }
     }
+}
+
+fn wait_for(mut child: Child) -> std::io::Result<ExitStatus> {
+    let status = child.wait();
+    crate::faketime::clean_up_after(child.id());
+    status
 }
 
 /// Turns an error into a test's panic.

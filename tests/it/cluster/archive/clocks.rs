@@ -1,10 +1,10 @@
 //! Clocks that step under a cluster with an archive. These tests need libfaketime, and are skipped without it.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use mesto_testing::faketime::{self, Faketime};
 use serde_json::json;
 
 use super::{TO_DIRECTORY, files, text};
@@ -15,11 +15,8 @@ impl Cluster {
         self.folder().join(format!("clock-{id}"))
     }
 
-    /// `offset` is one such as `-60d`.
     fn set_clock(&self, id: u64, offset: &str) {
-        let next = self.folder().join("clock");
-        fs::write(&next, offset).expect("our own folder");
-        fs::rename(next, self.clock_file(id)).expect("our own folder");
+        faketime::set_clock(&self.clock_file(id), offset);
     }
 
     /// Writes until `condition` holds, so that bases are due. While clocks step, a write may be refused.
@@ -46,13 +43,7 @@ impl Cluster {
 
 /// A cluster that writes a base each second, and has some.
 async fn start() -> Option<(Cluster, PathBuf)> {
-    let library = |folder| {
-        Path::new("/usr/lib")
-            .join(folder)
-            .join("faketime/libfaketimeMT.so.1")
-    };
-    let libraries = ["x86_64-linux-gnu", "aarch64-linux-gnu", "."].map(library);
-    let Some(library) = libraries.iter().find(|path| path.is_file()) else {
+    let Some(faketime) = Faketime::find() else {
         eprintln!("skipped: libfaketime is not installed (Debian: faketime)");
         return None;
     };
@@ -60,12 +51,7 @@ async fn start() -> Option<(Cluster, PathBuf)> {
     for id in cluster.ids() {
         cluster.set_clock(id, "+0");
         let mut command = cluster.mesto(&["serve", "--node", &id.to_string()]);
-        command
-            .env("LD_PRELOAD", library)
-            .env("FAKETIME_TIMESTAMP_FILE", cluster.clock_file(id))
-            .env("FAKETIME_DONT_FAKE_MONOTONIC", "1")
-            .env("DONT_FAKE_MONOTONIC", "1")
-            .env("FAKETIME_CACHE_DURATION", "1");
+        faketime.preload(&mut command, &cluster.clock_file(id));
         cluster.spawn_as(id, command);
     }
     cluster.initialize().await;

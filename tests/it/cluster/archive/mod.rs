@@ -15,6 +15,8 @@ mod shipping;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use mesto_testing::folders::files;
+
 use super::processes::Cluster;
 
 /// Settings to follow those of `[raft]`. Without mail, nothing is written that a test has not asked for.
@@ -26,21 +28,6 @@ const STEADY: &str =
 
 fn text(path: &Path) -> &str {
     path.to_str().expect("a path of ours is text")
-}
-
-/// The files at any depth below a folder, sorted.
-fn files(folder: &Path) -> Vec<PathBuf> {
-    let mut found = Vec::new();
-    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
-        let path = entry.path();
-        found.extend(if path.is_dir() {
-            files(&path)
-        } else {
-            vec![path]
-        });
-    }
-    found.sort();
-    found
 }
 
 /// The first number in a file's name, which is an index.
