@@ -189,6 +189,20 @@ pub(crate) fn account_booked_for(
     Ok(account)
 }
 
+/// As [`user_booked_for`], for the host of a guest. Staff can name [`UserId::NOBODY`] for a guest without a host.
+pub(crate) fn host_booked_for(
+    store: &dyn Store,
+    (actor, format): (Actor, u32),
+    for_user: Option<UserId>,
+    desk: DeskId,
+) -> Result<UserId, Refusal> {
+    if for_user != Some(UserId::NOBODY) || !format::has_guests_without_hosts(format) {
+        return user_booked_for(store, actor, for_user, desk);
+    }
+    let is_staff = manages_desk(store, authority(store, actor)?, desk);
+    is_staff.then_some(UserId::NOBODY).ok_or(Refusal::Forbidden)
+}
+
 /// If the settings require it, a user who acts for themselves needs a verified address. A caller who acts for another user
 /// vouches for them.
 fn check_verified(store: &dyn Store, actor: Actor, user: &User) -> Result<(), Refusal> {
@@ -226,6 +240,7 @@ pub(crate) fn may_move_to(
     let judges_additions = format::judges_changes_on_what_they_add(format);
     if stays && interval == booking.interval
         || judges_additions && only_shrinks(booking, (desk, interval))
+        || booking.has_no_host() && format::has_guests_without_hosts(format)
     {
         return Ok(());
     }

@@ -6,7 +6,7 @@
 use crate::{
     accounts::{
         access::AccessCommand,
-        account::{ProfileChange, Role},
+        account::{DetailsChange, ProfileChange, Role},
         second_factor::FactorProof,
     },
     acme::AcmeRecord,
@@ -50,6 +50,8 @@ use std::fmt;
 pub const MAX_DESKS_PER_COMMAND: usize = 64;
 /// The most rows in one [`Command::ImportBookings`].
 pub const MAX_IMPORT_ROWS: usize = 500;
+/// How long after its creation [`Command::UndoBooking`] cancels a booking that has started.
+pub const UNDO_WITHIN_MS: u64 = 15 * crate::instant::MINUTE_MS;
 /// The longest encoded envelope, in bytes.
 pub const MAX_COMMAND_BYTES: usize = 128 * 1024;
 
@@ -404,7 +406,7 @@ pub enum Command {
     },
     /// Makes the desks of a block bookable again. Operator and admins.
     DeleteBlock { space: SpaceId, block: BlockId },
-    /// Changes a user's role, suspension and membership plan in one step. Operator and admins.
+    /// Changes a user's role, suspension, membership plan and details in one step. Operator and admins.
     ChangeUser {
         user: UserId,
         /// The role from now on; `None` stays.
@@ -413,6 +415,7 @@ pub enum Command {
         disabled: Option<bool>,
         /// The plan from now on, or none, if it is to change.
         plan: Added<7, Option<MembershipPlanId>>,
+        details: Added<8, DetailsChange>,
         /// Refused if the account's version differs.
         expected_version: Option<u32>,
     },
@@ -532,7 +535,8 @@ pub enum Command {
         command: RotationCommand,
     },
 
-    /// As [`Self::CreateBooking`], with a title or for a guest, whose host the user is.
+    /// As [`Self::CreateBooking`], with a title or for a guest, whose host the user is. From format 8, staff can name
+    /// [`UserId::NOBODY`] for a guest without a host.
     CreateBookingWithInfo {
         since: Since<7>,
         for_user: Option<UserId>,
@@ -611,6 +615,10 @@ pub enum Command {
         since: Since<8>,
         step: crate::spaces::recount::Step,
     },
+    /// Takes a check-in back; a booking without one stays as it is. Staff of its space.
+    UndoCheckIn { since: Since<8>, booking: BookingId },
+    /// Cancels a booking, even one that has started, within [`UNDO_WITHIN_MS`] of its creation. Staff of its space.
+    UndoBooking { since: Since<8>, booking: BookingId },
 }
 
 /// The destination of a move: see [`Command::MoveBooking`].

@@ -29,6 +29,8 @@
 //! | 8 | the configuration of mail, backup and webhooks, with its secrets |
 //! | 8 | trust in a provider's unverified addresses |
 //! | 8 | a session from a provider ends after a set time; API tokens and feeds can lapse with it |
+//! | 8 | phone numbers and staff notes; changing an account's address; the front desk's access to members |
+//! | 8 | staff can undo a check-in and a booking that they have just made |
 
 use std::cell::Cell;
 
@@ -59,6 +61,8 @@ pub mod since {
     pub const CLUSTER_CONFIG: u32 = 8;
     /// The key `cluster.self_repair`, which every build of this format knows.
     pub const SELF_REPAIR: u32 = 8;
+    /// The setting that lets the front desk search members.
+    pub const FRONT_DESK_SEARCH: u32 = 8;
 }
 
 macro_rules! gates {
@@ -119,6 +123,10 @@ gates! {
     keeps_guests_informed = 8;
     /// Whether a seat in somebody else's group can be cancelled until check-in.
     lets_seats_be_declined = 8;
+    /// Whether staff can seat a guest who has no host.
+    has_guests_without_hosts = 8;
+    /// Whether accounts have phone numbers.
+    has_phone_numbers = 8;
 }
 
 thread_local! {

@@ -35,6 +35,8 @@ pub struct Settings {
     pub guest_retention_days: Added<7, u16>,
     /// How many days after its end a booking is made anonymous; never if unset.
     pub anonymize_after_days: Added<7, u16>,
+    /// Set if the front desk may search all members and open their pages.
+    pub front_desk_sees_members: Added<8, ()>,
 }
 
 /// A change of how long personal data is kept. A `None` leaves its setting unchanged.
@@ -67,6 +69,7 @@ impl Default for Settings {
             refuse_common_passwords: Added(None),
             guest_retention_days: Added(None),
             anonymize_after_days: Added(None),
+            front_desk_sees_members: Added(None),
         }
     }
 }

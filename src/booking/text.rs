@@ -125,6 +125,18 @@ text!(
     line
 );
 text!(
+    /// A phone number, as it was typed.
+    Phone,
+    60,
+    line
+);
+text!(
+    /// A note about a member that only staff see.
+    StaffNote,
+    500,
+    line
+);
+text!(
     /// The part of an email address behind the `@`, in lower case: a host name of at least two labels.
     MailDomain,
     253,

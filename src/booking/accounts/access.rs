@@ -8,7 +8,7 @@ use super::{
 use crate::{
     command::Command,
     data_key::Wrappable,
-    format::Added,
+    format::{Added, Since},
     ids::{ApiTokenId, InviteId, SessionId, UserId},
     secret::{PasswordHash, TokenHash, TotpSecret},
     settings::{Language, Registration, RetentionChange},
@@ -29,6 +29,7 @@ pub enum AccessCommand {
         expected_version: Option<u32>,
         refuse_common_passwords: Added<7, bool>,
         retention: Added<7, RetentionChange>,
+        front_desk_sees_members: Added<8, bool>,
     },
     /// Makes an invitation. Operator and admins.
     CreateInvite {
@@ -84,8 +85,15 @@ pub enum AccessCommand {
     },
     /// Records an email verification token. The user.
     RequestEmailVerification { user: UserId, hash: TokenHash },
-    /// Marks the address as verified, given the token from the email. System.
+    /// Marks the address as verified, or changes it to the requested one, given the token from the email. System.
     VerifyEmail { token: TokenHash },
+    /// Records a new address, and the token that confirms it. Whether the address is taken shows only then. The user.
+    RequestEmailChange {
+        since: Since<8>,
+        user: UserId,
+        email: Email,
+        hash: TokenHash,
+    },
 }
 
 impl From<AccessCommand> for Command {

@@ -6,7 +6,7 @@ use crate::{
     ids::{KeyId, MembershipPlanId, ProviderId, SessionId, SpaceId, UserId},
     instant::Instant,
     secret::{KeySecret, PasswordHash, TokenHash},
-    text::{ClientLabel, DisplayName, Email},
+    text::{ClientLabel, DisplayName, Email, Phone, StaffNote},
 };
 use serde::{Deserialize, Serialize};
 
@@ -68,6 +68,20 @@ pub struct User {
     pub email_verified_at: Option<Instant>,
     /// `None` for the defaults.
     pub privacy: Added<7, Privacy>,
+    pub phone: Added<8, Phone>,
+    pub note: Added<8, StaffNote>,
+}
+
+/// An administrator's change of an account's details; a `None` leaves its field unchanged.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DetailsChange {
+    pub display_name: Option<Option<DisplayName>>,
+    /// The new address is not verified. Only the operator may change an administrator's.
+    pub email: Option<Email>,
+    pub phone: Option<Option<Phone>>,
+    pub note: Option<Option<StaffNote>>,
+    /// Cancels the upcoming bookings, if the account is suspended after the change.
+    pub cancel_bookings: bool,
 }
 
 /// A user's privacy settings towards other members. They do not restrict staff.
@@ -97,6 +111,14 @@ pub struct ProfileChange {
 }
 
 impl User {
+    /// The display name, or else the address; empty once the account is erased.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        let name = self.display_name.as_ref().map(DisplayName::as_str);
+        name.or(self.email.as_ref().map(Email::as_str))
+            .unwrap_or_default()
+    }
+
     #[must_use]
     pub fn privacy(&self) -> Privacy {
         self.privacy.0.unwrap_or_default()

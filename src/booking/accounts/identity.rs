@@ -157,7 +157,7 @@ pub enum Identity {
     Unlinked {
         user: UserId,
     },
-    /// An account took a new address from its provider.
+    /// An account has a new address.
     EmailChanged {
         user: UserId,
     },
@@ -173,6 +173,13 @@ pub enum Identity {
     InvitationCopied {
         user: UserId,
     },
+    PhoneChanged {
+        user: UserId,
+    },
+    /// The staff note about a user changed.
+    NoteChanged {
+        user: UserId,
+    },
 }
 
 named! { Identity:
@@ -180,6 +187,8 @@ named! { Identity:
     Identity::Invited { .. } => "invited",
     Identity::InvitationCopied { .. } => "invitation_copied",
     Identity::Renamed { .. } => "renamed",
+    Identity::PhoneChanged { .. } => "phone_changed",
+    Identity::NoteChanged { .. } => "note_changed",
     Identity::PrivacyChanged { .. } => "privacy_changed",
     Identity::RoleSet { .. } => "role_set",
     Identity::PlanSaved { .. } => "plan_saved",
@@ -230,6 +239,8 @@ impl Identity {
             | Identity::Invited { user }
             | Identity::InvitationCopied { user }
             | Identity::Renamed { user }
+            | Identity::PhoneChanged { user }
+            | Identity::NoteChanged { user }
             | Identity::PrivacyChanged { user }
             | Identity::RoleSet { user, .. }
             | Identity::PlanSet { user, .. }

@@ -132,13 +132,16 @@ pub enum Purpose {
     EmailVerification,
     /// Setting the first password of an imported member. From format 7.
     Invitation,
+    /// Confirming a new address. From format 8.
+    EmailChange,
 }
 
 impl Purpose {
-    pub const ALL: [Purpose; 3] = [
+    pub const ALL: [Purpose; 4] = [
         Purpose::PasswordReset,
         Purpose::EmailVerification,
         Purpose::Invitation,
+        Purpose::EmailChange,
     ];
 
     /// The lifetime of such a token.
@@ -146,7 +149,7 @@ impl Purpose {
     pub const fn ttl_ms(self) -> u64 {
         match self {
             Purpose::PasswordReset => HOUR_MS,
-            Purpose::EmailVerification => DAY_MS,
+            Purpose::EmailVerification | Purpose::EmailChange => DAY_MS,
             Purpose::Invitation => 30 * DAY_MS,
         }
     }
@@ -156,6 +159,7 @@ impl Purpose {
             Purpose::PasswordReset => 0,
             Purpose::EmailVerification => 1,
             Purpose::Invitation => 2,
+            Purpose::EmailChange => 3,
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{Entry, bookings::Links, check_version};
 use crate::{
-    authorization::{own_booking, user_booked_for},
+    authorization::{host_booked_for, own_booking, user_booked_for},
     bookings::{
         booking::Booking,
         info::{BookingInfo, NewInfo},
@@ -31,8 +31,12 @@ impl Entry<'_> {
         NewInfo { title, guest }: NewInfo,
     ) -> Result<Outcome, Refusal> {
         check_coherent(placement)?;
-        let user = user_booked_for(self.store, self.actor, for_user, desk)?;
         let is_guest = guest.is_some();
+        let user = if is_guest {
+            host_booked_for(self.store, (self.actor, self.stamp.format), for_user, desk)?
+        } else {
+            user_booked_for(self.store, self.actor, for_user, desk)?
+        };
         if is_guest {
             may_host(self.store, self.now(), self.actor, (user, None), desk)?;
         }
@@ -135,7 +139,8 @@ impl Entry<'_> {
     fn keeps_info(&self, booking: &Booking) -> bool {
         let user = keys::USER.get(self.store, booking.user);
         let has_guest = || keys::booking_info::get(self.store, booking).guest.is_some();
-        user.is_some_and(|user| user.email.is_some()) && (!booking.is_guest() || has_guest())
+        let has_owner = user.is_some_and(|user| user.email.is_some()) || booking.has_no_host();
+        has_owner && (!booking.is_guest() || has_guest())
     }
 
     /// Erases the text of a user's bookings, as much as one entry may. Returns whether some is left.

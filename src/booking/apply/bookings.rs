@@ -123,7 +123,9 @@ impl Entry<'_> {
     /// Every new booking goes through here.
     pub(super) fn insert_booking(&mut self, booking: &Booking) {
         keys::BOOKING.save_new(self.store, booking);
-        keys::BOOKING_OF_USER.insert_new(self.store, (booking.user, booking.id));
+        if !booking.is_anonymous() {
+            keys::BOOKING_OF_USER.insert_new(self.store, (booking.user, booking.id));
+        }
         self.occupy(booking);
         self.count(booking);
         self.totals().bookings += 1;

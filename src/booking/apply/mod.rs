@@ -343,8 +343,14 @@ impl Entry<'_> {
                 role,
                 disabled,
                 plan,
+                details,
                 expected_version,
-            } => self.change_user(user, role, disabled, plan.0, expected_version),
+            } => {
+                let details = details.0.unwrap_or_default();
+                self.check_details(user, &details, expected_version)?;
+                self.change_user(user, role, disabled, plan.0, expected_version)?;
+                Ok(Outcome::User(self.change_details(user, details)))
+            }
             Command::PutFloor {
                 space,
                 hall,
@@ -402,6 +408,8 @@ impl Entry<'_> {
                 ..
             } => self.restore_booking(booking, &placement, placed_from),
             Command::Recount { step, .. } => self.take_recount_step(&step),
+            Command::UndoCheckIn { booking, .. } => self.undo_check_in(booking),
+            Command::UndoBooking { booking, .. } => self.undo_booking(booking),
         }
     }
 }

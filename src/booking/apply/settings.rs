@@ -18,7 +18,7 @@ impl Entry<'_> {
         registration: Option<Registration>,
         verify_email: Option<bool>,
         language: Option<Language>,
-        refuse_common_passwords: Option<bool>,
+        (refuse_common_passwords, front_desk_sees_members): (Option<bool>, Option<bool>),
         retention: RetentionChange,
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
@@ -45,6 +45,8 @@ impl Entry<'_> {
             anonymize_after_days: retention
                 .anonymize_after_days
                 .map_or(old.anonymize_after_days, Added),
+            front_desk_sees_members: front_desk_sees_members
+                .map_or(old.front_desk_sees_members, |on| Added(on.then_some(()))),
         };
         if new != old {
             new.version += 1;

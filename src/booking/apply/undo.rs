@@ -1,22 +1,54 @@
-//! Undo: restoring a cancelled booking.
+//! Undo: restoring a cancelled booking, and taking back a check-in or a booking that staff have just made.
 //!
-//! The booking keeps its id, and with it its series, group, title, guest and check-in. It is judged as a new booking is.
+//! A restored booking keeps its id, and with it its series, group, title, guest and check-in. It is judged as a new booking is.
 
 use super::{Entry, guests::erasure_timer};
 use crate::{
-    authorization::{own_booking, user_booked_for},
+    authorization::{host_booked_for, own_booking, user_booked_for},
     bookings::{
         booking::Booking,
         judge::{Candidate, Rule, check_coherent, guests::may_host},
     },
-    command::Placement,
+    command::{Placement, UNDO_WITHIN_MS},
     ids::BookingId,
     keys,
+    ledger::EventKind,
     mail::Topic,
     reply::{Kind, Outcome, Refusal},
 };
 
 impl Entry<'_> {
+    pub(super) fn undo_check_in(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
+        let mut booking = own_booking(self.store, self.actor, id)?;
+        self.require_staff_of(booking.space)?;
+        if booking.cancelled_at.is_some() {
+            return Err(Refusal::BookingCancelled);
+        }
+        if booking.checked_in_at.take().is_none() {
+            return Ok(Outcome::Booking(booking));
+        }
+        let closed_at = booking.interval.ends();
+        if self.now() >= closed_at {
+            return Err(Refusal::CheckInTooLate { closed_at });
+        }
+        // The member had no chance to check in before the window closed, and keeps the desk.
+        booking.check_in = booking.check_in.filter(|it| it.ends() > self.now());
+        self.await_check_in(&booking);
+        self.save_booking(&mut booking);
+        self.record(booking.space, EventKind::CheckInUndone { booking: id });
+        Ok(Outcome::Booking(booking))
+    }
+
+    pub(super) fn undo_booking(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
+        let booking = own_booking(self.store, self.actor, id)?;
+        self.require_staff_of(booking.space)?;
+        let is_new = self.now().ms_since(booking.created_at) <= UNDO_WITHIN_MS;
+        if is_new && booking.is_running(self.now()) {
+            return Ok(Outcome::Booking(self.cancel(booking)));
+        }
+        self.cancel_booking(id, None)
+    }
+
     pub(super) fn restore_booking(
         &mut self,
         id: BookingId,
@@ -38,7 +70,16 @@ impl Entry<'_> {
         if placement.interval != old.interval {
             return Err(Refusal::BadCommand);
         }
-        user_booked_for(self.store, self.actor, Some(old.user), old.desk)?;
+        if old.is_guest() {
+            host_booked_for(
+                self.store,
+                (self.actor, self.stamp.format),
+                Some(old.user),
+                old.desk,
+            )?;
+        } else {
+            user_booked_for(self.store, self.actor, Some(old.user), old.desk)?;
+        }
         let mut info = keys::booking_info::get(self.store, &old);
         if old.is_guest() {
             // A guest who has been erased cannot be expected.

@@ -81,7 +81,13 @@ impl Booking {
         self.guest.0.is_some()
     }
 
-    /// Whether it has been separated from its user, after the time that the settings name.
+    /// Whether it is for a guest who came on their own, or whose host is no longer recorded.
+    #[must_use]
+    pub fn has_no_host(&self) -> bool {
+        self.is_guest() && self.is_anonymous()
+    }
+
+    /// Whether it has no user: it is for a guest without a host, or was separated from its user after the retention period.
     #[must_use]
     pub fn is_anonymous(&self) -> bool {
         self.user == UserId::NOBODY

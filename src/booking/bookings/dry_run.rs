@@ -72,7 +72,16 @@ impl Occupant {
     ) -> Result<Occupant, Refusal> {
         let Question { actor, desk, .. } = *question;
         let Some(moving) = question.moving else {
-            let user = user_booked_for(store, actor, question.for_user, desk)?;
+            let user = if question.for_guest {
+                crate::authorization::host_booked_for(
+                    store,
+                    (actor, format),
+                    question.for_user,
+                    desk,
+                )?
+            } else {
+                user_booked_for(store, actor, question.for_user, desk)?
+            };
             return Ok(Occupant {
                 user: if question.for_guest {
                     UserId::NOBODY

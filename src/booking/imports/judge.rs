@@ -96,7 +96,8 @@ pub(crate) fn member(
     }
     let differs = role.is_some()
         || (row.name.is_some() && row.name != user.display_name)
-        || (row.plan.is_some() && row.plan != user.plan.0);
+        || (row.plan.is_some() && row.plan != user.plan.0)
+        || (row.phone.0.is_some() && row.phone != user.phone);
     if differs {
         check_proven(store, stamp, &user)?;
     }

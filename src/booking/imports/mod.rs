@@ -16,11 +16,11 @@ use crate::{
     keys,
     reply::Refusal,
     store::Store,
-    text::{DisplayName, Email, Title},
+    text::{DisplayName, Email, Phone, Title},
 };
 use serde::{Deserialize, Serialize};
 
-/// The maximum number of members in one batch. This many of the longest rows fit into a command.
+/// The maximum number of members in one batch. This many of the longest rows without phone numbers fit into a command.
 pub const MAX_MEMBER_ROWS: usize = 180;
 /// The maximum number of bookings in one batch. This many of the longest rows fit into a command, and this many refusals into a
 /// stored reply.
@@ -61,6 +61,7 @@ pub struct MemberRow {
     pub name: Option<DisplayName>,
     pub role: Option<Role>,
     pub plan: Option<MembershipPlanId>,
+    pub phone: Added<8, Phone>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

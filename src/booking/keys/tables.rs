@@ -69,6 +69,8 @@ pub(crate) const CLIENT_SECRET: Table<ProviderId, Wrappable<PrivateKey>> = Table
 pub(crate) const COPIED_INVITATION: Table<UserId, Vec<TokenHash>> = Table::new(0xa4);
 /// The log index of an administrator's first copied link in this term. Deleting it ends all of their links in one write.
 pub(crate) const ADMIN_TERM: Table<UserId, u64> = Table::new(0xa5);
+/// The address that a user has asked for. It is stored as long as the token that confirms it.
+pub(crate) const REQUESTED_EMAIL: Table<UserId, Email> = Table::new(0xa6);
 
 // Spaces.
 pub(crate) const SPACE: Table<SpaceId, Space> = Table::new(0x10);

@@ -280,6 +280,10 @@ pub enum EventKind {
     TitleChanged {
         booking: BookingId,
     },
+    /// Staff took a check-in back.
+    CheckInUndone {
+        booking: BookingId,
+    },
 }
 
 named! { EventKind:
@@ -309,6 +313,7 @@ named! { EventKind:
     EventKind::ReminderDue { .. } => "reminder_due",
     EventKind::GuestEmailDue { .. } => "guest_email_due",
     EventKind::TitleChanged { .. } => "title_changed",
+    EventKind::CheckInUndone { .. } => "check_in_undone",
     ;
     EventKind::Identity(what) => what.name(),
     EventKind::Webhook(it) => it.what.name(),
@@ -369,6 +374,7 @@ impl EventKind {
             | EventKind::Webhook(_)
             | EventKind::GuestEmailDue { .. }
             | EventKind::TitleChanged { .. }
+            | EventKind::CheckInUndone { .. }
             | EventKind::ReminderDue { .. } => None,
         }
     }
@@ -388,6 +394,7 @@ impl EventKind {
             | EventKind::HoldExpired { booking, .. }
             | EventKind::GuestEmailDue { booking, .. }
             | EventKind::TitleChanged { booking }
+            | EventKind::CheckInUndone { booking }
             | EventKind::ReminderDue { booking, .. } => Some(*booking),
             EventKind::WaitJoined { .. }
             | EventKind::WaitLeft { .. }

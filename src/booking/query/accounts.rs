@@ -10,6 +10,7 @@ use crate::{
     },
     command::Actor,
     ids::{ApiTokenId, InviteId, KeyId, SessionId, UserId},
+    instant::Instant,
     keys,
     secret::TokenHash,
     store::Store,
@@ -98,6 +99,27 @@ pub fn one_time_tokens_of_user(store: &dyn Store, user: UserId) -> Vec<OneTimeTo
         .collect()
 }
 
+/// The address that a user has asked for, and not confirmed yet.
+#[must_use]
+pub fn requested_email(store: &dyn Store, user: UserId) -> Option<Email> {
+    keys::REQUESTED_EMAIL.get(store, user)
+}
+
+/// The active user of a token that has this purpose and is still valid.
+#[must_use]
+pub fn token_owner(
+    store: &dyn Store,
+    now: Instant,
+    token: TokenHash,
+    purpose: Purpose,
+) -> Option<User> {
+    one_time_token(store, token)
+        .filter(|known| known.purpose == purpose && known.expires_at > now)
+        .filter(|known| is_backed_by_its_maker(store, known))
+        .and_then(|known| user(store, known.user))
+        .filter(User::is_active)
+}
+
 /// The emailed token that has this hash, whether or not it has expired.
 #[must_use]
 pub fn one_time_token(store: &dyn Store, hash: TokenHash) -> Option<OneTimeToken> {
@@ -127,7 +149,7 @@ pub fn copied_invitations(
 }
 
 /// A copied link works only while its maker could copy it: the maker has been an administrator ever since, and the member is none.
-pub(crate) fn is_backed_by_its_maker(store: &dyn Store, token: &OneTimeToken) -> bool {
+fn is_backed_by_its_maker(store: &dyn Store, token: &OneTimeToken) -> bool {
     let has_right = match token.copied_by.0 {
         None => return true,
         Some(Copier::Operator) => true,

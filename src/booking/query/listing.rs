@@ -189,7 +189,9 @@ pub struct UserFilter {
 }
 
 impl UserFilter {
-    fn takes(&self, user: &User) -> bool {
+    /// Whether the role and the status match.
+    #[must_use]
+    pub fn takes(&self, user: &User) -> bool {
         self.role.is_none_or(|role| user.role.kind() == role)
             && self.status.is_none_or(|status| user.status == status)
     }

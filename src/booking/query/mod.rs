@@ -20,11 +20,11 @@ mod stored_keys;
 mod waitlist;
 mod webhooks;
 
-pub(crate) use accounts::is_backed_by_its_maker;
 pub use accounts::{
     api_token, api_tokens_of_user, copied_invitations, credential, invites, invites_about,
-    one_time_token, one_time_tokens_of_user, second_factor, session, session_by_token,
-    sessions_of_user, signing_key, signing_keys, user, user_by_email, users,
+    one_time_token, one_time_tokens_of_user, requested_email, second_factor, session,
+    session_by_token, sessions_of_user, signing_key, signing_keys, token_owner, user,
+    user_by_email, users,
 };
 pub use audit::{AuditFilter, MAX_WALKED, Place, audit, last_record_upto, walk};
 pub use bookings::{

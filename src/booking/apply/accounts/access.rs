@@ -20,11 +20,12 @@ impl Entry<'_> {
                 expected_version,
                 refuse_common_passwords,
                 retention,
+                front_desk_sees_members,
             } => self.change_settings(
                 registration,
                 verify_email,
                 language,
-                refuse_common_passwords.0,
+                (refuse_common_passwords.0, front_desk_sees_members.0),
                 retention.0.unwrap_or_default(),
                 expected_version,
             ),
@@ -75,6 +76,9 @@ impl Entry<'_> {
                 self.request_email_verification(user, hash)
             }
             AccessCommand::VerifyEmail { token } => self.verify_email(token),
+            AccessCommand::RequestEmailChange {
+                user, email, hash, ..
+            } => self.request_email_change(user, &email, hash),
         }
     }
 }

@@ -113,6 +113,9 @@ impl Entry<'_> {
 
     pub(in crate::apply) fn verify_email(&mut self, token: TokenHash) -> Result<Outcome, Refusal> {
         self.require_system()?;
+        if let Ok(user) = self.owner(token, Purpose::EmailChange) {
+            return self.confirm_email_change(user);
+        }
         let user = self.owner(token, Purpose::EmailVerification)?;
         self.mark_verified(user);
         Ok(Outcome::Done)
@@ -120,16 +123,11 @@ impl Entry<'_> {
 
     /// The user of a token that is still valid.
     fn owner(&self, token: TokenHash, purpose: Purpose) -> Result<UserId, Refusal> {
-        let known = keys::ONE_TIME_TOKEN
-            .get(self.store, token)
-            .filter(|known| known.purpose == purpose && known.expires_at > self.now())
-            .filter(|known| query::is_backed_by_its_maker(self.store, known))
-            .and_then(|known| keys::USER.get(self.store, known.user))
-            .filter(crate::accounts::account::User::is_active);
+        let known = query::token_owner(self.store, self.now(), token, purpose);
         known.map(|user| user.id).ok_or(Refusal::TokenInvalid)
     }
 
-    fn note_email(
+    pub(super) fn note_email(
         &mut self,
         user: UserId,
         purpose: Purpose,
@@ -170,6 +168,9 @@ impl Entry<'_> {
         if let Some(hash) = keys::ONE_TIME_TOKEN_OF_USER.get(self.store, (user, purpose)) {
             keys::ONE_TIME_TOKEN.delete(self.store, hash);
             keys::ONE_TIME_TOKEN_OF_USER.delete(self.store, (user, purpose));
+            if purpose == Purpose::EmailChange {
+                keys::REQUESTED_EMAIL.delete(self.store, user);
+            }
         }
     }
 

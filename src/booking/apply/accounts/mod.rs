@@ -3,6 +3,8 @@
 mod access;
 mod api_tokens;
 mod copied_invitations;
+mod details;
+mod email_change;
 mod email_tokens;
 mod invites;
 mod provider_sign_in;

@@ -148,15 +148,10 @@ impl Entry<'_> {
         {
             return;
         }
-        keys::USER_BY_EMAIL.delete(self.store, &identity.email);
-        keys::USER_BY_EMAIL.put(self.store, new, &user.id);
-        self.forget_invitations_of(&identity.email);
-        self.forget_emails_to(user.id);
         identity.email = new.clone();
         keys::identity_of_user::put(self.store, user.id, &identity);
-        user.email = Some(identity.email);
+        self.replace_email(&mut user, identity.email);
         self.save_user(&mut user);
-        self.note(Identity::EmailChanged { user: user.id });
     }
 
     /// The front desk of a space that is gone or archived is a member.

@@ -146,8 +146,9 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
-    /// Closes a user's sessions, except one.
+    /// Closes a user's sessions, except one. An intruder may have asked for a new address in one of them, so that request ends too.
     pub(in crate::apply) fn drop_sessions_of(&mut self, user: UserId, keep: Option<SessionId>) {
+        self.forget_email(user, crate::accounts::token::Purpose::EmailChange);
         for id in keys::SESSION_OF_USER.all_of(self.store, user) {
             if Some(id) != keep {
                 self.drop_session_by_id(id);

@@ -17,8 +17,8 @@ use crate::{
     text::{DisplayName, Email},
 };
 
-/// The most upcoming bookings that erasing an account cancels in one entry.
-const MAX_CANCELLED_BY_ERASURE: usize = 500;
+/// The most upcoming bookings that erasing or suspending an account cancels in one entry.
+const MAX_CANCELLED: usize = 500;
 
 impl Entry<'_> {
     pub(in crate::apply) fn register_user(
@@ -34,9 +34,7 @@ impl Entry<'_> {
         self.require_passwords()?;
         // Checked before the address, so that a caller who may not register cannot learn which addresses are taken.
         let invite = self.check_admission(&email, invite)?;
-        if keys::USER_BY_EMAIL.get(self.store, &email).is_some() {
-            return Err(Refusal::EmailTaken);
-        }
+        self.check_email_is_free(&email)?;
         let user = self.create_user(email, display_name, invite.as_ref());
         self.set_password(user.id, password_hash);
         if let Some(invite) = invite {
@@ -66,6 +64,8 @@ impl Entry<'_> {
             version: 1,
             email_verified_at: None,
             privacy: Added(None),
+            phone: Added(None),
+            note: Added(None),
         };
         keys::USER.save(self.store, &user);
         self.totals().users += 1;
@@ -229,20 +229,26 @@ impl Entry<'_> {
             .ok_or(Refusal::NotFound(Kind::User))?;
         self.erase(user);
         self.leave_all_lists(id);
-        let upcoming = self.upcoming(id, MAX_CANCELLED_BY_ERASURE + 1);
-        let cancelled = &upcoming[..upcoming.len().min(MAX_CANCELLED_BY_ERASURE)];
-        for booking in cancelled {
-            let booking = keys::BOOKING.get(self.store, *booking);
-            self.cancel(booking.expect("a sheet names bookings that exist"));
-        }
-        if cancelled.len() == upcoming.len() {
+        let (bookings_cancelled, has_more_bookings) = self.cancel_upcoming(id);
+        if !has_more_bookings {
             keys::PREFERENCES.put_unless_default(self.store, id, &Preferences::default());
         }
         let has_more_info = self.erase_booking_info_of(id);
         Ok(Outcome::Erased {
-            bookings_cancelled: u32::try_from(cancelled.len()).expect("a bounded number"),
-            more: cancelled.len() < upcoming.len() || has_more_info,
+            bookings_cancelled,
+            more: has_more_bookings || has_more_info,
         })
+    }
+
+    /// Cancels as many of a user's upcoming bookings as one entry may. Returns their number, and whether more are left.
+    pub(super) fn cancel_upcoming(&mut self, user: UserId) -> (u32, bool) {
+        let upcoming = self.upcoming(user, MAX_CANCELLED + 1);
+        let cancelled = &upcoming[..upcoming.len().min(MAX_CANCELLED)];
+        for booking in cancelled {
+            self.cancel(self.stored_booking(*booking));
+        }
+        let count = u32::try_from(cancelled.len()).expect("a bounded number");
+        (count, cancelled.len() < upcoming.len())
     }
 
     /// Erases the personal data. The record stays, because bookings refer to it.
@@ -275,6 +281,8 @@ impl Entry<'_> {
         keys::PREFERENCES.put_unless_default(self.store, user.id, &left);
         user.display_name = None;
         user.privacy = Added(None);
+        user.phone = Added(None);
+        user.note = Added(None);
         user.role = Role::Member;
         user.email_verified_at = None;
         user.status = UserStatus::Erased;

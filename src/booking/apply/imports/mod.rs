@@ -2,7 +2,10 @@
 
 use super::{Entry, bookings::Links, guests::erasure_timer};
 use crate::{
-    accounts::{account::ProfileChange, identity::Identity},
+    accounts::{
+        account::{DetailsChange, ProfileChange},
+        identity::Identity,
+    },
     bookings::{
         booking::Booking,
         info::{BookingInfo, Guest, StoredGuest},
@@ -77,6 +80,13 @@ impl Entry<'_> {
             let plan = row.plan.map(Some);
             self.change_user(user, row.role, None, plan, None)
                 .expect(JUDGED);
+        }
+        if let Some(phone) = row.phone.0 {
+            let details = DetailsChange {
+                phone: Some(Some(phone)),
+                ..DetailsChange::default()
+            };
+            self.change_details(user, details);
         }
         if invite && verdict.is_uninvited {
             keys::INVITED.insert(self.store, user);

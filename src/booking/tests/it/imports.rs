@@ -24,6 +24,7 @@ fn members(rows: Vec<MemberRow>) -> Command {
 
 fn member(email: &str, name: &str) -> MemberRow {
     MemberRow {
+        phone: Default::default(),
         email: email.parse().unwrap(),
         name: Some(name.parse().unwrap()),
         role: None,

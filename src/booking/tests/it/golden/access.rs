@@ -47,6 +47,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
             "change_settings",
             operator,
             AccessCommand::ChangeSettings {
+                front_desk_sees_members: Default::default(),
                 retention: Default::default(),
                 registration: Some(Registration::Domains(vec!["example.com".parse().unwrap()])),
                 verify_email: Some(false),

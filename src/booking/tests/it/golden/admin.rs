@@ -84,6 +84,7 @@ pub(crate) fn commands() -> Vec<(&'static str, Actor, Command)> {
             "change_user",
             Actor::Operator,
             Command::ChangeUser {
+                details: Default::default(),
                 plan: mesto_booking::format::Added(None),
                 user,
                 role: Some(Role::Member),

@@ -14,6 +14,7 @@ mod file;
 mod guests;
 mod mail_outage;
 mod memberships;
+mod people;
 mod privacy_and_removal;
 mod rooms;
 mod running;

@@ -38,7 +38,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 9] {
+pub(super) fn worlds() -> [(String, World); 10] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -49,6 +49,7 @@ pub(super) fn worlds() -> [(String, World); 9] {
         ("images", images()),
         ("single sign-on", single_sign_on()),
         ("configuration, undo and recount", undo_and_recount()),
+        ("the front desk's undo and a new address", front_desk()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }
@@ -217,6 +218,7 @@ fn memberships() -> World {
         panic!("another outcome")
     };
     let give = |plan| Command::ChangeUser {
+        details: Default::default(),
         user: anna,
         role: None,
         disabled: None,
@@ -294,6 +296,7 @@ fn removal() -> World {
 fn imports() -> World {
     let (mut world, desks, anna) = office(None);
     let rows = ["anna", "gleb"].map(|name| MemberRow {
+        phone: Default::default(),
         email: format!("{name}@example.com").parse().unwrap(),
         name: name.parse().ok(),
         role: Some(Role::Member),
@@ -459,5 +462,23 @@ fn undo_and_recount() -> World {
         starts: vec![(booking, interval.starts(), placement.local)],
     };
     world.must(Actor::System, Command::Recount { since: Since, step });
+    world
+}
+
+fn front_desk() -> World {
+    let (mut world, desks, anna) = office(None);
+    let (since, admin) = (Since, Actor::Operator);
+    let booking = world.book(anna, desks[0], hour(2, 10));
+    world.submit(admin, Command::UndoCheckIn { since, booking });
+    world.must(admin, Command::UndoBooking { since, booking });
+    let request = AccessCommand::RequestEmailChange {
+        since,
+        user: anna,
+        email: "new@a.b".parse().unwrap(),
+        hash: TokenHash::new([9; 32]),
+    };
+    world.must(Actor::Member(anna), request.into());
+    let token = TokenHash::new([9; 32]);
+    world.must(Actor::System, AccessCommand::VerifyEmail { token }.into());
     world
 }

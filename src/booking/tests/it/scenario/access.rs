@@ -311,6 +311,7 @@ fn settings(line: &Line<'_>) -> AccessCommand {
             ),
         });
     AccessCommand::ChangeSettings {
+        front_desk_sees_members: Default::default(),
         retention: Default::default(),
         registration,
         verify_email: line.options.get("verify").map(|verify| *verify == "yes"),

@@ -28,6 +28,7 @@ impl Story {
             [who, "sets", user] => (
                 self.actor(who),
                 Command::ChangeUser {
+                    details: Default::default(),
                     plan: mesto_booking::format::Added(None),
                     user: self.user(user),
                     role: line.options.get("role").map(|role| role_named(role)),

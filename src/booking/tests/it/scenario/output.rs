@@ -131,7 +131,9 @@ impl Story {
                 ),
                 EventKind::Identity(what) => format!("{what:?}"),
                 EventKind::Webhook(what) => format!("{what:?}"),
-                kind @ (EventKind::GuestEmailDue { .. } | EventKind::TitleChanged { .. }) => {
+                kind @ (EventKind::GuestEmailDue { .. }
+                | EventKind::TitleChanged { .. }
+                | EventKind::CheckInUndone { .. }) => {
                     format!("{kind:?}")
                 }
                 EventKind::ReminderDue {

@@ -1,0 +1,92 @@
+//! Golden bytes of what format 8 adds for the details of accounts, changes of address and the front desk's Undo.
+
+use mesto_booking::{
+    Command, Instant,
+    accounts::{
+        access::AccessCommand,
+        account::{DetailsChange, Role, User, UserStatus},
+        identity::Identity,
+        token::Purpose,
+    },
+    format::{Added, Since},
+    ids::{BookingId, UserId},
+    imports::MemberRow,
+    ledger::EventKind,
+    secret::TokenHash,
+    settings::Settings,
+    text::Email,
+};
+
+use super::Golden;
+
+#[test]
+fn people_keep_their_bytes() {
+    let mut golden = Golden::open("people");
+    let (since, user, booking) = (Since, UserId::from_number(5), BookingId::from_number(7));
+    let email: Email = "a@b.cd".parse().unwrap();
+    let details = DetailsChange {
+        display_name: Some(None),
+        email: Some(email.clone()),
+        phone: Some("1".parse().ok()),
+        note: Some("n".parse().ok()),
+        cancel_bookings: true,
+    };
+    let change = Command::ChangeUser {
+        user,
+        role: None,
+        disabled: Some(true),
+        plan: Added(None),
+        details: Added(Some(details)),
+        expected_version: None,
+    };
+    golden.pin("change_details", change);
+    let account = User {
+        id: user,
+        email: Some(email.clone()),
+        display_name: None,
+        role: Role::Member,
+        plan: Added(None),
+        status: UserStatus::Active,
+        created_at: Instant::from_ms(9),
+        version: 2,
+        email_verified_at: None,
+        privacy: Added(None),
+        phone: Added("1".parse().ok()),
+        note: Added("n".parse().ok()),
+    };
+    golden.pin("user_with_details", account);
+    let row = MemberRow {
+        email: email.clone(),
+        name: None,
+        role: None,
+        plan: None,
+        phone: Added("1".parse().ok()),
+    };
+    golden.pin("member_row_with_phone", row);
+    let hash = TokenHash::new([3; 32]);
+    golden.pin(
+        "request_email_change",
+        Command::from(AccessCommand::RequestEmailChange {
+            since,
+            user,
+            email,
+            hash,
+        }),
+    );
+    golden.pin("purpose", Purpose::EmailChange);
+    golden.pin(
+        "settings",
+        Settings {
+            front_desk_sees_members: Added(Some(())),
+            ..Settings::default()
+        },
+    );
+    golden.pin("undo_check_in", Command::UndoCheckIn { since, booking });
+    golden.pin("undo_booking", Command::UndoBooking { since, booking });
+    let events = [
+        Identity::PhoneChanged { user },
+        Identity::NoteChanged { user },
+    ]
+    .map(EventKind::Identity);
+    golden.pin("events", (events, EventKind::CheckInUndone { booking }));
+}
