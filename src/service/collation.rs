@@ -35,9 +35,46 @@ pub fn sorted_by_name<T>(items: impl IntoIterator<Item = T>, name: impl Fn(&T) -
     items
 }
 
+/// The words with which the names of floors begin, from the lowest up.
+const FLOORS: [&str; 7] = [
+    "basement keller untergeschoss sótano sous-sol подвал цоколь цокольный",
+    "ground erdgeschoss baja rez-de-chaussée",
+    "first erster erste erstes primera primer premier первый",
+    "second zweiter zweite zweites segunda segundo deuxième второй",
+    "third dritter dritte drittes tercera tercer troisième третий",
+    "fourth vierter vierte viertes cuarta cuarto quatrième четвёртый четвертый",
+    "fifth fünfter fünfte fünftes quinta quinto cinquième пятый",
+];
+
+/// Halls in order of name, after those that are named as floors: "Ground floor" comes before "First floor".
+pub fn sorted_by_floor<T>(halls: impl IntoIterator<Item = T>, name: impl Fn(&T) -> &str) -> Vec<T> {
+    let mut halls = sorted_by_name(halls, &name);
+    halls.sort_by_cached_key(|hall| {
+        let name = name(hall).to_lowercase();
+        let is_in_name = |word| name.split_whitespace().take(2).any(|own| own == word);
+        let floor = FLOORS
+            .iter()
+            .position(|words| words.split(' ').any(is_in_name));
+        floor.unwrap_or(FLOORS.len())
+    });
+    halls
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn floors_are_in_order_of_height() {
+        let names = [
+            "Ground floor",
+            "First floor",
+            "Second floor",
+            "Annex 2",
+            "Annex 10",
+        ];
+        assert_eq!(sorted_by_floor(names.into_iter().rev(), |name| name), names);
+    }
 
     #[test]
     fn numbers_count_by_value_and_letters_as_in_a_dictionary() {

@@ -81,7 +81,9 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
             let desks: Vec<String> = desks.iter().map(ToString::to_string).collect();
             json!({"block": block, "desks": desks, "starts_at": starts_at, "ends_at": ends_at})
         }
-        EventKind::GuestEmailDue { booking, .. } | EventKind::TitleChanged { booking } => {
+        EventKind::GuestEmailDue { booking, .. }
+        | EventKind::TitleChanged { booking }
+        | EventKind::CheckInUndone { booking } => {
             json!({"booking": booking.to_string()})
         }
         EventKind::Imported { bookings } => json!({"bookings": bookings}),

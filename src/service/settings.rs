@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// A change of settings. Omitted fields keep their values.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct SettingsChange {
     /// The registration policy.
     pub registration: Option<Registration>,
@@ -23,6 +23,8 @@ pub struct SettingsChange {
     pub language: Option<Language>,
     /// Whether common passwords are refused.
     pub refuse_common_passwords: Option<bool>,
+    /// Whether the front desk may search all members.
+    pub front_desk_sees_members: Option<bool>,
     /// How long personal data is kept.
     pub retention: RetentionChange,
     /// Only if the settings still have this version.
@@ -73,15 +75,13 @@ impl Service {
         write: &Write,
         change: SettingsChange,
     ) -> Result<Indexed<Settings>, Failure> {
-        let refuse_common_passwords = match change.refuse_common_passwords {
-            // Before format 7 it is off, and a form that shows every setting must still be saved.
-            Some(false) => match self.require_format(since::COMMON_PASSWORDS).await {
-                Err(Failure::UpgradePending(_)) => None,
-                active => active.map(|()| Some(false))?,
-            },
-            wanted => wanted,
-        };
-        // The same goes for the defaults of retention.
+        let refuse_common_passwords = self
+            .switch(since::COMMON_PASSWORDS, change.refuse_common_passwords)
+            .await?;
+        let front_desk_sees_members = self
+            .switch(since::FRONT_DESK_SEARCH, change.front_desk_sees_members)
+            .await?;
+        // The defaults of retention need no new format either.
         let wanted = change.retention;
         let is_default = wanted.anonymize_after_days.flatten().is_none()
             && wanted
@@ -98,6 +98,7 @@ impl Service {
         let command = AccessCommand::ChangeSettings {
             refuse_common_passwords: Added(refuse_common_passwords),
             retention: Added(retention),
+            front_desk_sees_members: Added(front_desk_sees_members),
             registration: change.registration,
             verify_email: change.verify_email,
             language: change.language,
@@ -105,5 +106,16 @@ impl Service {
         };
         let proposed = self.propose(admin.actor(), write, command.into()).await?;
         outcome!(proposed, Settings)
+    }
+
+    /// A setting is off before its format, and a form that shows every setting must still be saved.
+    async fn switch(&self, since: u32, wanted: Option<bool>) -> Result<Option<bool>, Failure> {
+        if wanted != Some(false) {
+            return Ok(wanted);
+        }
+        match self.require_format(since).await {
+            Err(Failure::UpgradePending(_)) => Ok(None),
+            active => active.map(|()| wanted),
+        }
     }
 }

@@ -54,6 +54,8 @@ pub struct NewAccount {
 #[derive(Debug, Clone)]
 pub struct Export {
     pub user: User,
+    /// A new address that is not confirmed yet.
+    pub requested_email: Option<Email>,
     pub sessions: Vec<Session>,
     pub api_tokens: Vec<ApiToken>,
     /// The second factor, if one was set up.
@@ -366,7 +368,7 @@ impl Service {
         self.finish_erasure(&write.context, user, proposed).await
     }
 
-    async fn finish_erasure(
+    pub(super) async fn finish_erasure(
         &self,
         context: &Context,
         user: UserId,
@@ -409,6 +411,7 @@ impl Service {
 /// Collects the data stored about a user, except for the bookings.
 fn identity(view: &ReadView<'_>, user: User) -> Export {
     Export {
+        requested_email: query::requested_email(view.store, user.id),
         sessions: open_sessions(view, user.id),
         api_tokens: query::api_tokens_of_user(view.store, user.id),
         second_factor: query::second_factor(view.store, user.id),

@@ -8,9 +8,11 @@ use std::net::IpAddr;
 
 use mesto_booking::{
     Actor, DedupKey, Fingerprint, Outcome, Refusal,
-    accounts::{access::AccessCommand, token::Purpose},
+    accounts::{access::AccessCommand, account::User, token::Purpose},
+    ids::UserId,
     query,
     secret::TokenHash,
+    settings::Language,
     text::Email,
 };
 
@@ -18,14 +20,14 @@ use super::{passwords::Password, sessions::Secret, tokens::SecretToken};
 use crate::{
     Caller, Consistency, Context, Failure, Proposed, Service, Write,
     failure::unexpected,
-    mail::TokenEmail,
+    mail::{EmailKind, TokenEmail},
     rate_limiter::too_many,
     secrets::{SecretRequest, WithSecret},
     write::IdempotencyKey,
 };
 
 /// Separates the tokens of emails from other derived secrets.
-const LABEL: &str = "letter";
+pub(super) const LABEL: &str = "letter";
 
 impl Service {
     /// Sends a password reset email, if an account has that address.
@@ -59,7 +61,7 @@ impl Service {
             };
             Ok(command.into())
         });
-        self.write_to(email, issued.await?, Purpose::PasswordReset)
+        self.write_to(email, issued.await?, EmailKind::PasswordReset)
     }
 
     /// Sets a new password with the token of a reset email, and closes all sessions.
@@ -123,10 +125,10 @@ impl Service {
             };
             Ok(command.into())
         });
-        self.write_to(&email, issued.await?, Purpose::EmailVerification)
+        self.write_to(&email, issued.await?, EmailKind::EmailVerification)
     }
 
-    /// Marks an address as verified, with the token of a verification email.
+    /// Marks an address as verified, or changes it to the requested one, with the token of an email.
     ///
     /// # Errors
     /// Fails if the token is invalid or no longer valid, or after too many wrong tokens.
@@ -145,6 +147,7 @@ impl Service {
             || self.node_key(),
             |key| DedupKey::for_anonymous(&format!("verify {}", hex(&token)), key.as_str()),
         );
+        let leaving = self.token_owner(token, Purpose::EmailChange).await?;
         let command = AccessCommand::VerifyEmail { token };
         let proposed = self
             .propose_as(
@@ -156,11 +159,35 @@ impl Service {
             )
             .await;
         self.count_invalid_token(&address, proposed.as_ref().err());
-        Ok(proposed?.index)
+        let index = proposed?.index;
+        if let Some(user) = &leaving {
+            self.tell_old_address(user);
+        }
+        Ok(index)
+    }
+
+    /// The member whose valid invitation has this token.
+    pub async fn invitee(&self, token: &str) -> Result<Option<User>, Failure> {
+        self.token_owner(parsed(token), Purpose::Invitation).await
+    }
+
+    async fn token_owner(
+        &self,
+        token: TokenHash,
+        purpose: Purpose,
+    ) -> Result<Option<User>, Failure> {
+        let read = self.read(None, Consistency::Linearizable, |view| {
+            query::token_owner(view.store, view.now, token, purpose)
+        });
+        Ok(read.await?.value)
     }
 
     /// Counts an email against the rate limits before it is requested, whether or not the address has an account.
-    fn count_email(&self, account: &str, address: Option<IpAddr>) -> Result<(), Failure> {
+    pub(super) fn count_email(
+        &self,
+        account: &str,
+        address: Option<IpAddr>,
+    ) -> Result<(), Failure> {
         if self.mail_queue.is_off() {
             return Err(Failure::MailOff);
         }
@@ -182,39 +209,69 @@ impl Service {
     }
 
     /// Queues the email if the state machine names a recipient. Returns the log index of that decision.
-    fn write_to(
+    pub(super) fn write_to(
         &self,
         to: &Email,
         issued: WithSecret<32>,
-        purpose: Purpose,
+        purpose: EmailKind,
     ) -> Result<u64, Failure> {
         let Proposed { index, outcome } = issued.proposed;
-        match outcome {
-            Outcome::OneTimeToken { .. } => {}
+        let user = match outcome {
+            Outcome::OneTimeToken { user, .. } => user,
             Outcome::Done => return Ok(index),
             _ => return Err(unexpected()),
-        }
-        let token = SecretToken::from_bytes(issued.secret);
-        let language = self.read_local(|view| {
-            let user = query::user_by_email(view.store, to);
-            let own = user.and_then(|user| query::preferences(view.store, user.id).language);
-            own.unwrap_or_else(|| query::settings(view.store).language)
-        });
-        let language = language?.value;
-        let email = TokenEmail {
-            to: to.clone(),
-            language,
-            message_id: hex(&TokenHash::new(token.hash()))[..32].to_owned(),
-            at_ms: self.now_ms(),
-            purpose,
-            token: Secret::new(token.reveal()),
-            brand: self.brand(),
         };
-        if self.mail_queue.push(email).is_err() {
-            // The queue had room a moment ago. An error would reveal that the account exists, so the user has to ask again.
-            tracing::warn!("dropped an email: the mail queue is full");
+        // The address may have changed just before the token was stored.
+        let present = self.read_local(|view| query::user(view.store, user))?.value;
+        let has_left = present.is_some_and(|user| user.email.as_ref() != Some(to));
+        if purpose != EmailKind::EmailVerification || !has_left {
+            self.queue_token(
+                to,
+                Some(user),
+                purpose,
+                &SecretToken::from_bytes(issued.secret),
+            );
         }
         Ok(index)
+    }
+
+    pub(super) fn queue_token(
+        &self,
+        to: &Email,
+        user: Option<UserId>,
+        purpose: EmailKind,
+        token: &SecretToken,
+    ) {
+        let id = hex(&TokenHash::new(token.hash()))[..32].to_owned();
+        self.queue_email(to, user, purpose, (id, token.reveal()));
+    }
+
+    /// Queues an email in the language of `user`, or else in the cluster's.
+    pub(super) fn queue_email(
+        &self,
+        to: &Email,
+        user: Option<UserId>,
+        purpose: EmailKind,
+        (message_id, token): (String, String),
+    ) {
+        let language = self.read_local(|view| {
+            let own = user.and_then(|user| query::preferences(view.store, user).language);
+            own.unwrap_or_else(|| query::settings(view.store).language)
+        });
+        let email = TokenEmail {
+            to: to.clone(),
+            name: None,
+            language: language.map_or(Language::English, |read| read.value),
+            message_id,
+            at_ms: self.now_ms(),
+            purpose,
+            token: Secret::new(token),
+            brand: self.brand(),
+        };
+        if !self.mail_queue.is_off() && self.mail_queue.push(email).is_err() {
+            // An error would reveal that the account exists, so the user has to ask again.
+            tracing::warn!("dropped an email: the mail queue is full");
+        }
     }
 
     fn count_invalid_token(&self, address: &str, failure: Option<&Failure>) {

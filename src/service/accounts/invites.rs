@@ -35,6 +35,8 @@ pub struct NewInvite {
     pub role: RequestedRole,
     /// The validity period, in days.
     pub days: u16,
+    /// Whether the link is emailed to `email`.
+    pub send_email: bool,
 }
 
 impl Service {
@@ -48,6 +50,14 @@ impl Service {
         write: &Write,
         wanted: NewInvite,
     ) -> Result<Indexed<(Invite, Secret)>, Failure> {
+        let recipient = wanted.email.clone().filter(|_| wanted.send_email);
+        if recipient.is_some() && !self.mail_queue.has_room() {
+            return Err(if self.sends_email() {
+                Failure::Busy
+            } else {
+                Failure::MailOff
+            });
+        }
         let role = self.role(admin, &wanted.role).await;
         let request = write.secret_request(self, admin.actor());
         let issued = self.propose_with_secret(request, LABEL, |drawn| {
@@ -63,7 +73,11 @@ impl Service {
             proposed, secret, ..
         } = issued.await?;
 
-        let token = Secret::new(SecretToken::from_bytes(secret).reveal());
+        let token = SecretToken::from_bytes(secret);
+        if let Some(to) = &recipient {
+            self.queue_token(to, None, crate::mail::EmailKind::Registration, &token);
+        }
+        let token = Secret::new(token.reveal());
         outcome!(proposed, Invite(invite) => (invite, token))
     }
 

@@ -3,6 +3,8 @@
 pub mod account;
 pub mod api_tokens;
 pub(crate) mod auth;
+pub mod directory;
+mod email_change;
 pub mod email_links;
 pub mod invites;
 pub mod passwords;

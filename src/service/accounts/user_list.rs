@@ -1,24 +1,26 @@
-//! User administration: the user list, roles, suspension and password resets by the operator.
+//! User administration: details, roles, suspension, erasure and password resets by the operator.
 
 use mesto_booking::{
     Command, Fingerprint,
-    accounts::{account::User, unproven::is_stranger},
+    accounts::{
+        account::{DetailsChange, User},
+        unproven::is_stranger,
+    },
     format::Added,
     ids::UserId,
-    imports::needs_invitation,
-    query::{self, Page, UserCursor, UserFilter},
+    query::{self},
     text::Email,
 };
 
 use super::{invites::RequestedRole, passwords::Password};
 use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
-    text::{self, AddressPrefix},
+    text::{self},
     write::outcome,
 };
 
 /// Changes to an account, applied atomically.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct UserChange {
     /// The role from now on.
     pub role: Option<RequestedRole>,
@@ -26,51 +28,12 @@ pub struct UserChange {
     pub disabled: Option<bool>,
     /// The membership plan from now on, by id or name, or none.
     pub plan: Option<Option<String>>,
+    pub details: DetailsChange,
     /// Only if the account still has this version.
     pub expected_version: Option<u32>,
 }
 
 impl Service {
-    /// Accounts, as far as the filter lets them through, and where the next page begins.
-    pub async fn users(
-        &self,
-        admin: &Admin,
-        consistency: Consistency,
-        filter: &UserFilter,
-        after: Option<&UserCursor>,
-        limit: usize,
-    ) -> Result<Indexed<Page<User, UserCursor>>, Failure> {
-        let prefix = filter.email.as_deref().map(AddressPrefix::new);
-        let filter = UserFilter {
-            email: prefix.as_ref().map(|prefix| prefix.stored.clone()),
-            ..*filter
-        };
-        self.read_as_admin_at(admin, consistency, |view| {
-            let mut page = query::users_filtered(view.store, &filter, after, limit);
-            if let Some(prefix) = &prefix {
-                page.items
-                    .retain(|user| user.email.as_ref().is_some_and(|it| prefix.matches(it)));
-            }
-            page
-        })
-        .await
-    }
-
-    /// Returns those of the accounts that were imported and cannot sign in yet, except administrators, whose links are not
-    /// shown.
-    pub async fn needing_invitation(
-        &self,
-        admin: &Admin,
-        consistency: Consistency,
-        users: &[User],
-    ) -> Result<Indexed<Vec<UserId>>, Failure> {
-        self.read_as_admin_at(admin, consistency, |view| {
-            let needs = |user: &&User| needs_invitation(view.store, user) && !user.is_admin();
-            users.iter().filter(needs).map(|user| user.id).collect()
-        })
-        .await
-    }
-
     /// An account, by id or email; an erased one by id only.
     pub async fn user(
         &self,
@@ -121,6 +84,7 @@ impl Service {
             role,
             disabled,
             plan,
+            details,
             expected_version,
         } = change;
         let found = self.read_as_admin(admin, |view| {
@@ -143,12 +107,14 @@ impl Service {
             Some(None) => Ok(Some(None)),
             None => Ok(None),
         };
+        let old = found.as_ref().ok().map(|user| user.value.clone());
         let command = found.and_then(|user| {
             Ok(Command::ChangeUser {
                 user: user.value.id,
                 role: role?,
                 disabled,
                 plan: Added(plan?),
+                details: Added((details != DetailsChange::default()).then_some(details)),
                 expected_version,
             })
         });
@@ -156,7 +122,36 @@ impl Service {
         let proposed = self
             .propose_or_replay(admin.actor(), write, command)
             .await?;
+        if let Some(old) = &old {
+            self.tell_old_address(old);
+        }
         outcome!(proposed, User)
+    }
+
+    /// Erases an account, named by id or email, as its user could.
+    ///
+    /// # Errors
+    /// Fails if there is no such user. Refuses an administrator's own account: erasing that takes a recent sign-in.
+    pub async fn erase_user(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: &str,
+    ) -> Result<u64, Failure> {
+        let found = self.user(admin, Consistency::Linearizable, name).await;
+        let user = found.and_then(|user| match admin.caller() {
+            Some(caller) if caller.user == user.value.id => Err(Failure::Forbidden),
+            _ => Ok(user.value.id),
+        });
+        let command = user.clone().map(|user| Command::DeleteUser { user });
+        let proposed = self
+            .propose_or_replay(admin.actor(), write, command)
+            .await?;
+        match user {
+            Ok(user) => self.finish_erasure(&write.context, user, proposed).await,
+            // A retry by address: the address is gone, and the id can finish what is left.
+            Err(_) => Ok(proposed.index),
+        }
     }
 
     /// Replaces a user's password and closes all their sessions, for the operator; `name` is an id or an email.

@@ -110,6 +110,18 @@ impl Service {
         indexed.await?.transpose()
     }
 
+    /// The account of a booking's user, for staff of its space.
+    pub fn user_of_booking(
+        &self,
+        caller: &Caller,
+        booking: &Booking,
+    ) -> Result<Option<User>, Failure> {
+        let user = self
+            .read_local(|view| query::user(view.store, booking.user))?
+            .value;
+        Ok(user.filter(|_| caller.manages(booking.space)))
+    }
+
     /// Cancels bookings, as many as one entry of the log may.
     ///
     /// # Errors

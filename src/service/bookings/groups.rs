@@ -109,13 +109,14 @@ impl Service {
         indexed.await?.found_or(Failure::NotFound("group"))
     }
 
-    /// Returns the users of a group's seats, with the addresses by which the organiser named them. The result is empty for any
+    /// Returns the users of a group's seats as its organiser may know them: by name if they have agreed to be shown, or else by a
+    /// part of their address. The organiser may have picked them by name, and must not learn the whole. The result is empty for any
     /// other caller.
     pub fn named_in_group(
         &self,
         caller: &Caller,
         group: &Group,
-    ) -> Result<BTreeMap<UserId, Email>, Failure> {
+    ) -> Result<BTreeMap<UserId, String>, Failure> {
         if caller.user != group.organiser {
             return Ok(BTreeMap::new());
         }
@@ -123,7 +124,10 @@ impl Service {
             let (_, bookings) = query::group(view.store, group.id)?;
             let people = bookings.into_iter().filter_map(|booking| {
                 let user = query::user(view.store, booking.user)?;
-                Some((user.id, user.email?))
+                let (local, domain) = user.email.as_ref()?.as_str().split_once('@')?;
+                let masked = || format!("{}…@{domain}", &local[..local.len().div_ceil(3).min(3)]);
+                let name = crate::accounts::directory::shown_name(view, &user);
+                Some((user.id, name.map_or_else(masked, ToString::to_string)))
             });
             Some(people.collect())
         });

@@ -1,17 +1,17 @@
-//! Today in a space, for the front desk: who is expected, who has come, and which desks a walk-in can have.
+//! A day in a space, for the front desk: who is expected, who has come, and which desks a walk-in can have.
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
 use mesto_booking::{
     Instant, Interval,
     bookings::booking::Booking,
-    ids::{BookingId, SpaceId},
+    ids::{BookingId, SpaceId, ZoneId},
     instant::MINUTE_MS,
     ledger::EventKind,
     query,
     spaces::{
         calendar::LocalDate,
-        layout::{Desk, Hall, MAX_BUFFER_MINUTES, Space},
+        layout::{Desk, Hall, MAX_BUFFER_MINUTES, Rules, Space},
     },
     text::Title,
 };
@@ -19,7 +19,7 @@ use mesto_booking::{
 use super::{booking::shown, booking_list::Listed};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service,
-    collation::sorted_by_name,
+    collation::{sorted_by_floor, sorted_by_name},
     spaces::{layout::WholeSpace, schedule::Schedule},
     text::Search,
 };
@@ -61,8 +61,12 @@ impl Attendance {
 pub struct Today {
     pub space: Space,
     pub date: LocalDate,
+    /// The current date in the space.
+    pub today: LocalDate,
+    /// From the first opening to the last closing of the date, in any zone.
+    pub open: Option<Interval>,
     pub now: Instant,
-    /// In natural order of name, each with its desks in natural order of label.
+    /// In order of floor and name, each with its desks in natural order of label.
     pub halls: Vec<(Hall, Vec<TodayDesk>)>,
     /// The bookings that touch the day and are not cancelled, in order of start.
     pub bookings: Vec<Listed>,
@@ -73,10 +77,12 @@ pub struct Today {
 #[derive(Debug, Clone)]
 pub struct TodayDesk {
     pub desk: Desk,
-    /// Whether it is blocked, out of service or kept for its owner now.
+    /// The name of the member for whom it is kept now, or on another date when its zone opens.
+    pub kept_for: Option<String>,
+    /// Whether it is blocked or out of service then.
     pub is_blocked: bool,
     /// The free slots in a row from the running one on, or from the next if the desk's zone is closed now. At most as many as one
-    /// booking can have.
+    /// booking can have. Empty on another date than today.
     pub free: Vec<Interval>,
 }
 
@@ -99,7 +105,7 @@ impl Listed {
 }
 
 impl Service {
-    /// Today in a space, named by id or slug.
+    /// A date in a space, named by id or slug; by default today.
     ///
     /// # Errors
     /// Fails if there is no such space, or the caller does not manage it.
@@ -108,21 +114,55 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         space: &str,
+        date: Option<LocalDate>,
     ) -> Result<Indexed<Today>, Failure> {
         let indexed = self.read(Some(caller), consistency, |view| {
             let id = query::space_id(view.store, space);
             let id = id.filter(|id| view.caller.is_some_and(|caller| caller.manages(*id)));
             let whole = id.and_then(|id| self.whole_space(view, id));
-            today(view, &*whole.ok_or(Failure::NotFound("space"))?)
+            today(view, &*whole.ok_or(Failure::NotFound("space"))?, date)
         });
         indexed.await?.transpose()
     }
+
+    /// The number of desks and rooms that have a booking on each of these dates.
+    ///
+    /// # Errors
+    /// Fails if the caller does not manage the space.
+    pub async fn booked_by_day(
+        &self,
+        caller: &Caller,
+        space: &Space,
+        dates: impl IntoIterator<Item = LocalDate>,
+    ) -> Result<Vec<(LocalDate, usize)>, Failure> {
+        if !caller.manages(space.id) {
+            return Err(Failure::Forbidden);
+        }
+        let (schedule, mut counts) = (Schedule::of(space)?, Vec::new());
+        let days: Vec<_> = dates
+            .into_iter()
+            .filter_map(|date| Some((date, schedule.day(date)?)))
+            .collect();
+        for (date, day) in days {
+            let taken = self
+                .read_local(|view| query::occupied(view.store, space.id, day))?
+                .value;
+            counts.push((date, taken.values().filter(|row| !row.is_empty()).count()));
+            tokio::task::yield_now().await;
+        }
+        Ok(counts)
+    }
 }
 
-fn today(view: &ReadView<'_>, whole: &WholeSpace) -> Result<Today, Failure> {
+fn today(
+    view: &ReadView<'_>,
+    whole: &WholeSpace,
+    date: Option<LocalDate>,
+) -> Result<Today, Failure> {
     let space = &whole.space;
     let schedule = Schedule::of(space)?;
-    let date = schedule.date_of(view.now).ok_or(Failure::NotFound("day"))?;
+    let today = schedule.date_of(view.now).ok_or(Failure::NotFound("day"))?;
+    let date = date.unwrap_or(today);
     let day = schedule.day(date).ok_or(Failure::NotFound("day"))?;
 
     let (mut ids, has_all_no_shows) = no_shows(view, space.id, day);
@@ -136,11 +176,20 @@ fn today(view: &ReadView<'_>, whole: &WholeSpace) -> Result<Today, Failure> {
     };
     let mut bookings: Vec<Listed> = bookings.map(listed).collect();
     bookings.sort_by_key(|listed| listed.shown.details.booking.interval.starts());
+    let zones = zones(whole, date)?;
+    let slots = zones.values().flat_map(|(_, slots)| slots);
+    let open = slots
+        .clone()
+        .map(|it| it.starts())
+        .min()
+        .zip(slots.map(|it| it.ends()).max());
     Ok(Today {
         space: space.clone(),
         date,
+        today,
+        open: open.and_then(|(from, to)| Interval::new(from, to).ok()),
         now: view.now,
-        halls: halls(view, whole, date, day)?,
+        halls: halls(view, whole, &zones, day),
         bookings,
         complete: has_all_no_shows && ids.len() <= BOOKINGS_MAX,
     })
@@ -155,7 +204,10 @@ fn no_shows(view: &ReadView<'_>, space: SpaceId, day: Interval) -> (BTreeSet<Boo
         let of_day: Vec<_> = events.take_while(|it| it.at >= day.starts()).collect();
         for event in &of_day {
             before = (event.index, event.ordinal);
-            if let EventKind::NoShow { booking, .. } = event.kind
+            if let EventKind::NoShow {
+                booking, interval, ..
+            } = event.kind
+                && interval.overlaps(day)
                 && event.space == Some(space)
             {
                 found.insert(booking);
@@ -168,26 +220,35 @@ fn no_shows(view: &ReadView<'_>, space: SpaceId, day: Interval) -> (BTreeSet<Boo
     (found, false)
 }
 
-fn halls(
-    view: &ReadView<'_>,
-    whole: &WholeSpace,
-    date: LocalDate,
-    day: Interval,
-) -> Result<Vec<(Hall, Vec<TodayDesk>)>, Failure> {
-    let around = day.widened(u64::from(MAX_BUFFER_MINUTES) * MINUTE_MS);
-    let taken = query::occupied(view.store, whole.space.id, around);
-    let blocked = query::blocked(view.store, whole.space.id);
-    let mut zones = BTreeMap::new();
+/// The rules of each zone that has desks, and its slots on one date.
+type Zones = BTreeMap<Option<ZoneId>, (Rules, Vec<Interval>)>;
+
+fn zones(whole: &WholeSpace, date: LocalDate) -> Result<Zones, Failure> {
+    let mut zones = Zones::new();
     for desk in whole.halls.iter().flat_map(|(_, desks)| desks) {
         if let Entry::Vacant(entry) = zones.entry(desk.zone) {
             let own = desk.zone.and_then(|zone| whole.zone_rules.get(&zone));
             let space = whole.space.clone().for_zone(own);
             let slots = Schedule::of(&space)?.slots(date);
-            let slots = slots.iter().map(|slot| slot.interval);
-            let left: Vec<Interval> = slots.filter(|slot| slot.ends() > view.now).collect();
-            entry.insert((space.details.rules, left));
+            entry.insert((
+                space.details.rules,
+                slots.iter().map(|slot| slot.interval).collect(),
+            ));
         }
     }
+    Ok(zones)
+}
+
+fn halls(
+    view: &ReadView<'_>,
+    whole: &WholeSpace,
+    zones: &Zones,
+    day: Interval,
+) -> Vec<(Hall, Vec<TodayDesk>)> {
+    let around = day.widened(u64::from(MAX_BUFFER_MINUTES) * MINUTE_MS);
+    let taken = query::occupied(view.store, whole.space.id, around);
+    let blocked = query::blocked(view.store, whole.space.id);
+    let is_today = day.contains(view.now);
     let of_desk = |desk: &Desk| {
         let (rules, slots) = &zones[&desk.zone];
         let taken = taken.get(&desk.id).map_or(&[][..], Vec::as_slice);
@@ -196,6 +257,7 @@ fn halls(
         let mut free: Vec<Interval> = Vec::new();
         for slot in slots
             .iter()
+            .filter(|slot| is_today && slot.ends() > view.now)
             .take(rules.longest_slots.unwrap_or(u16::MAX).into())
         {
             let is_free = is_in_use
@@ -215,12 +277,17 @@ fn halls(
         if free.len() < rules.shortest_slots.unwrap_or(1).into() {
             free.clear();
         }
+        let opens = slots.first().map_or(day.starts(), |slot| slot.starts());
+        let at = if is_today { view.now } else { opens };
+        let is_kept = Interval::new(at, at.plus_ms(1)).is_ok_and(|at| desk.is_reserved(None, at));
+        let owner = desk
+            .owner()
+            .filter(|_| is_kept)
+            .and_then(|id| query::user(view.store, id));
         TodayDesk {
             desk: desk.clone(),
-            is_blocked: !is_in_use
-                || Interval::new(view.now, view.now.plus_ms(1))
-                    .is_ok_and(|now| desk.is_reserved(None, now))
-                || blocks.iter().any(|it| it.interval.contains(view.now)),
+            kept_for: owner.map(|user| user.name().to_owned()),
+            is_blocked: !is_in_use || blocks.iter().any(|it| it.interval.contains(at)),
             free,
         }
     };
@@ -228,6 +295,6 @@ fn halls(
         let desks = sorted_by_name(desks, |desk| desk.label.as_str());
         (hall.clone(), desks.into_iter().map(of_desk).collect())
     };
-    let halls = sorted_by_name(&whole.halls, |(hall, _)| hall.name.as_str());
-    Ok(halls.into_iter().map(of_hall).collect())
+    let halls = sorted_by_floor(&whole.halls, |(hall, _)| hall.name.as_str());
+    halls.into_iter().map(of_hall).collect()
 }

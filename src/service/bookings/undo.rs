@@ -1,10 +1,11 @@
-//! Undo: restoring a cancelled booking.
+//! Undo: restoring a cancelled booking, and taking back a check-in or a new booking.
 
 use mesto_booking::{
     Command,
     bookings::dry_run::Question,
     bookings::info::NewInfo,
     format::{self, Since},
+    ids::BookingId,
     query::{self, BookingDetails},
 };
 
@@ -15,6 +16,43 @@ use super::{
 use crate::{Caller, Failure, Indexed, ReadView, Service, Write};
 
 impl Service {
+    /// Takes a check-in back, for staff.
+    pub async fn undo_check_in(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        booking: BookingId,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let command = Command::UndoCheckIn {
+            since: Since,
+            booking,
+        };
+        self.show(self.propose(caller.actor(), write, command).await?)
+            .await
+    }
+
+    /// Cancels a booking, for staff. Unlike [`Self::cancel`], this works for a booking that has started, if it is only minutes old.
+    pub async fn undo_booking(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        booking: BookingId,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let command = Command::UndoBooking {
+            since: Since,
+            booking,
+        };
+        self.show(self.propose(caller.actor(), write, command).await?)
+            .await
+    }
+
+    /// The host of a walk-in whom staff seat: nobody, or the caller until the cluster's format allows that.
+    #[must_use]
+    pub fn no_host(&self) -> Option<mesto_booking::ids::UserId> {
+        format::has_guests_without_hosts(self.replica.format())
+            .then_some(mesto_booking::ids::UserId::NOBODY)
+    }
+
     /// Restores a cancelled booking, with its series, group, title and guest. Until the cluster's format has that, it makes a new
     /// booking with the same title and guest.
     ///

@@ -57,24 +57,37 @@ fn slug<'a>(space: &'a Space, spaces: &[Space]) -> Option<Cell<'a>> {
 
 /// The accounts that are not erased, oldest first.
 pub(super) fn members(sheet: &mut Sheet, service: &Service) -> Result<(), Failure> {
-    sheet.header(&[EMAIL, NAME, ("role", 12), PLAN, SPACE, ("status", 12)])?;
+    let mut rows = Vec::new();
     let mut after = None;
     loop {
-        let rows = service.read_local(|view| {
+        service.read_local(|view| {
             let page = query::users(view.store, after, MAX_PAGE_ITEMS);
             after = page.next;
-            Vec::from_iter(page.items.iter().filter_map(|user| member(view, user)))
+            rows.extend(page.items.iter().filter_map(|user| member(view, user)));
         })?;
-        for row in &rows.value {
-            sheet.row(row.iter().map(|cell| Text(cell)))?;
-        }
         if after.is_none() {
-            return Ok(());
+            break;
         }
     }
+    // A cluster without phone numbers keeps the released columns.
+    let headings = [
+        EMAIL,
+        NAME,
+        ("role", 12),
+        PLAN,
+        SPACE,
+        ("status", 12),
+        ("phone", 20),
+    ];
+    let width = headings.len() - usize::from(rows.iter().all(|[.., phone]| phone.is_empty()));
+    sheet.header(&headings[..width])?;
+    for row in &rows {
+        sheet.row(row[..width].iter().map(|cell| Text(cell)))?;
+    }
+    Ok(())
 }
 
-fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 6]> {
+fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 7]> {
     let (role, space) = match user.role {
         Role::Member => ("member", None),
         Role::Admin => ("admin", None),
@@ -92,6 +105,7 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 6]> {
         text(query::plan_of_user(view.store, user.id).map(|plan| plan.name)),
         text(space.map(|space| space.details.slug)),
         status.to_owned(),
+        text(user.phone.0.as_ref()),
     ])
 }
 

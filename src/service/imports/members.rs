@@ -5,6 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use mesto_booking::{
     Refusal,
     accounts::account::{Role, RoleKind, User},
+    format::{self, Added},
     ids::{MembershipPlanId, SpaceId, UserId},
     imports::{Batch, MAX_MEMBER_ROWS, MemberRow, needs_invitation},
     query,
@@ -58,7 +59,8 @@ struct Members {
 
 impl Resolver for Members {
     type Row = MemberRow;
-    const BATCH_ROWS: usize = MAX_MEMBER_ROWS;
+    /// This many of the longest rows with phone numbers fit into a command.
+    const BATCH_ROWS: usize = MAX_MEMBER_ROWS * 2 / 3;
 
     fn resolve(
         &mut self,
@@ -72,6 +74,11 @@ impl Resolver for Members {
         let email: Email = parse(Field::Email, &row.email)?;
         let name = row.name.as_deref().map(|name| parse(Field::Name, name));
         let name = name.transpose()?;
+        let phone = row
+            .phone
+            .as_deref()
+            .filter(|_| format::has_phone_numbers(service.replica.format()));
+        let phone = phone.map(|phone| parse(Field::Phone, phone)).transpose()?;
         let plan = row.plan.as_deref().map(|name| self.plan(name));
         let plan = plan.transpose()?;
         if let Some(first) = self.first_rows.get(&email).filter(|it| **it != number) {
@@ -90,6 +97,7 @@ impl Resolver for Members {
             name,
             role,
             plan,
+            phone: Added(phone),
         })
     }
 

@@ -1,6 +1,6 @@
-//! Branding in emails: the header with logo and name, and the colour of links.
+//! Branding in emails: the HTML layout with logo, name and accent colour.
 
-use maud::{Markup, html};
+use maud::{DOCTYPE, Markup, html};
 use mesto_booking::{branding::Branding, query};
 
 use crate::{
@@ -13,7 +13,10 @@ pub(super) const LOGO_ID: &str = "logo@mesto";
 /// The most that the logo is shown high, in pixels.
 const LOGO_HEIGHT: u32 = 48;
 
-/// The branding with its logo. The default adds nothing to an email.
+/// The colour of buttons, and of the text on them, where no accent is set.
+const DEFAULT_COLOURS: (&str, &str) = ("#0d6854", "#ffffff");
+
+/// The branding with its logo.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Brand {
     pub(super) branding: Branding,
@@ -37,28 +40,56 @@ impl Brand {
         self.branding.display_name()
     }
 
-    pub(super) fn header(&self) -> Markup {
-        let (name, palette) = (
-            &self.branding.name,
-            self.branding.accent.map(Palette::light),
-        );
+    /// A whole HTML part. Mail programs drop style sheets, and Outlook lays out only tables.
+    pub(super) fn document(&self, language: &str, title: &str, body: &Markup) -> Markup {
+        let (accent, _) = self.colours();
         html! {
-            @if let Some(palette) = palette { div style={ "border-top:4px solid " (palette.accent) } {} }
+            (DOCTYPE)
+            html lang=(language) {
+                head {
+                    meta charset="utf-8";
+                    meta name="viewport" content="width=device-width, initial-scale=1";
+                    title { (title) }
+                }
+                body style="margin:0;padding:16px;background:#f4f5f1" {
+                    table role="presentation" align="center" width="100%" style="max-width:560px;background:#ffffff;border-radius:8px" {
+                        tr { td style={ "border-top:4px solid " (accent) ";padding:12px 24px;color:#18221f;font:16px/1.5 sans-serif" } {
+                            (self.header())
+                            (body)
+                        } }
+                    }
+                }
+            }
+        }
+    }
+
+    pub(super) fn button(&self, link: &str, label: &str) -> Markup {
+        let (accent, text) = self.colours();
+        html! {
+            table role="presentation" style="margin:16px 0" {
+                tr { td style={ "background:" (accent) ";border-radius:8px;padding:12px 20px" } {
+                    a href=(link) style={ "color:" (text) ";font-weight:bold;text-decoration:none" } { (label) }
+                } }
+            }
+        }
+    }
+
+    fn header(&self) -> Markup {
+        html! {
             @if let Some(Image { info, .. }) = &self.logo {
                 // Outlook knows only the attributes, and needs both.
                 @let height = info.height.clamp(1, LOGO_HEIGHT);
                 @let width = (info.width * height).div_ceil(info.height.max(1));
                 p { img src={ "cid:" (LOGO_ID) } alt="" width=(width) height=(height); }
             }
-            @if let Some(name) = name { p style="font-family:sans-serif;font-size:20px;font-weight:bold" { (name) } }
+            @if let Some(name) = &self.branding.name { p style="font-size:20px;font-weight:bold" { (name) } }
         }
     }
 
-    /// The `style` attribute of a link.
-    pub(super) fn link_style(&self) -> Option<String> {
-        Some(format!(
-            "color:{}",
-            Palette::light(self.branding.accent?).link
-        ))
+    fn colours(&self) -> (String, String) {
+        match self.branding.accent.map(Palette::light) {
+            Some(palette) => (palette.accent.to_string(), palette.on_accent.to_string()),
+            None => (DEFAULT_COLOURS.0.to_owned(), DEFAULT_COLOURS.1.to_owned()),
+        }
     }
 }

@@ -4,7 +4,6 @@ use std::iter;
 
 use mesto_booking::{
     Actor, Instant, Interval,
-    accounts::token::Purpose,
     bookings::booking::Booking,
     ids::{BookingId, EmailId, SpaceId, UserId, WaitId},
     ledger::{EndOfWait, Event, EventKind},
@@ -105,10 +104,13 @@ impl DueEmail {
             language,
             message_id: format!("{}-{}", self.id, service.cluster_name()),
             at_ms: self.at.as_ms(),
-            purpose: Purpose::Invitation,
+            name: None,
+            purpose: super::EmailKind::Invitation,
             token: Secret::new(String::new()),
             brand: service.brand(),
         };
+        let invitee = || service.read_local(|view| query::user(view.store, self.user));
+        content.name = invitee()?.value.and_then(|user| user.display_name);
         let has_passwords = service.read_local(|view| query::allows_passwords(view.store));
         if !has_passwords?.value {
             return Ok(content.render_sso_invitation(&origin.public_url));
@@ -116,6 +118,10 @@ impl DueEmail {
         let context = Context::new("mailer");
         let token = service.invitation_token(Actor::System, &context, self.user);
         content.token = token.await?;
+        // A mistyped address may have been corrected just before the token was stored.
+        if let Some(present) = invitee()?.value.and_then(|user| user.email) {
+            content.to = present;
+        }
         Ok(content.render(&origin.public_url))
     }
 }

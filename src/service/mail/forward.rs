@@ -1,12 +1,12 @@
 //! Forwarding of emails with a token, from a node without a mail server to the queue of one that has one.
 
-use mesto_booking::{accounts::token::Purpose, settings::Language, text};
+use mesto_booking::{settings::Language, text};
 
-use super::TokenEmail;
+use super::{EmailKind, TokenEmail};
 use crate::{Service, accounts::sessions::Secret};
 
 /// The recipient, language, message id, time, purpose and token. The receiver adds the branding from its own state.
-type Forwarded = (text::Email, Language, String, u64, Purpose, String);
+type Forwarded = (text::Email, Language, String, u64, EmailKind, String);
 
 impl TokenEmail {
     /// The message for [`Service::queue_forwarded_email`]. It holds the token, so it must travel encrypted.
@@ -28,6 +28,7 @@ impl Service {
         let (to, language, message_id, at_ms, purpose, token) = forwarded;
         let email = TokenEmail {
             to,
+            name: None,
             language,
             message_id,
             at_ms,

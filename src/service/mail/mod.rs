@@ -9,6 +9,7 @@
 //! No error holds an address, a subject or the text of a mail server's reply: errors get into logs, and those name people. Only
 //! an [`SmtpReport`] quotes a reply, for the person who asked for a test.
 
+mod account_email;
 mod address_guard;
 mod brand;
 mod due;
@@ -38,6 +39,7 @@ use mesto_booking::{
 };
 use thiserror::Error;
 
+pub use account_email::{EMAIL_VERIFICATION_PATH, EmailKind, PASSWORD_RESET_PATH, TokenEmail};
 pub use brand::Brand;
 pub use due::Origin;
 pub use file::{FileTransport, FolderKind};
@@ -45,7 +47,7 @@ pub use i18n::languages;
 pub use lettre::message::Mailbox as Sender;
 pub use oauth::parse_token_url;
 pub use queue::{MailQueue, QueueFull, QueueStatus};
-pub use render::{BookingEmail, EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH, TokenEmail};
+pub use render::BookingEmail;
 pub use smtp::SmtpTransport;
 pub use smtp_options::{SmtpLogin, SmtpOptions, SmtpTls, helo_name};
 pub use smtp_reply::{outage_advice, outage_reply_code};
@@ -124,7 +126,7 @@ pub trait Transport: Send + Sync + fmt::Debug + 'static {
 
 #[cfg(test)]
 mod fixtures {
-    use mesto_booking::{accounts::token::Purpose, settings::Language};
+    use mesto_booking::settings::Language;
 
     use super::TokenEmail;
     use crate::accounts::sessions::Secret;
@@ -135,7 +137,8 @@ mod fixtures {
             language: Language::Russian,
             message_id: "id1".to_owned(),
             at_ms: 1_772_433_000_000,
-            purpose: Purpose::PasswordReset,
+            name: None,
+            purpose: super::EmailKind::PasswordReset,
             token: Secret::new("s3cret".to_owned()),
             brand: super::Brand::default(),
         }

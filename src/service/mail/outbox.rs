@@ -7,6 +7,7 @@ use mesto_booking::{
     ledger::Event,
     mail::{FailedEmail, MailCommand, MailOutbox, Outage, OutageReason, Preferences, SendAttempt},
     query::{self, Page},
+    settings::Language,
     webhooks::Webhook,
 };
 
@@ -202,6 +203,27 @@ impl Service {
             .propose(Actor::Member(user), write, command.into())
             .await?;
         Ok(proposed.index)
+    }
+
+    /// Makes this the language of the caller's emails, unless they have chosen one or it is the cluster's anyway.
+    pub async fn adopt_language(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        language: Language,
+    ) -> Result<(), Failure> {
+        let read = self.read_local(|view| {
+            (
+                query::preferences(view.store, caller.user),
+                query::settings(view.store).language,
+            )
+        });
+        let (mut preferences, usual) = read?.value;
+        if preferences.language.is_none() && language != usual {
+            preferences.language = Some(language);
+            self.set_preferences(caller, write, preferences).await?;
+        }
+        Ok(())
     }
 }
 

@@ -1,85 +1,18 @@
-//! Renders emails as text and HTML, in the recipient's language.
+//! Renders emails about bookings as text and HTML, in the recipient's language.
 //!
 //! The texts are in `i18n/<tag>/*.ftl`. The HTML templates (maud) escape the names that people have chosen.
 
-use maud::{DOCTYPE, html};
+use maud::html;
 use mesto_booking::{
-    Instant, Interval,
-    accounts::token::Purpose,
-    mail::Topic,
-    settings::Language,
-    spaces::calendar::LocalDate,
-    spaces::layout::DeskKind,
-    text::{self, TimeZoneName},
+    Instant, Interval, mail::Topic, settings::Language, spaces::calendar::LocalDate,
+    spaces::layout::DeskKind, text::TimeZoneName,
 };
 
 use super::{Brand, Email, i18n::Texts};
 use crate::{
-    accounts::sessions::Secret,
     bookings::ical::{Calendar, Event, Method, Parties, Status},
     spaces::local_time::{IntervalFormat, LocalTime},
 };
-
-/// The page that a password reset email links to.
-pub const PASSWORD_RESET_PATH: &str = "/password-reset";
-/// The page that a verification email links to.
-pub const EMAIL_VERIFICATION_PATH: &str = "/email-verification";
-
-/// The content of a password reset or verification email.
-#[derive(Debug, Clone)]
-pub struct TokenEmail {
-    pub to: text::Email,
-    pub language: Language,
-    /// The part of the `Message-ID` before the `@`, in visible ASCII.
-    pub message_id: String,
-    pub at_ms: u64,
-    pub purpose: Purpose,
-    pub token: Secret,
-    pub brand: Brand,
-}
-
-impl TokenEmail {
-    /// `public_url` is the base of the link.
-    #[must_use]
-    pub fn render(&self, public_url: &str) -> Email {
-        let (id, path) = match self.purpose {
-            Purpose::PasswordReset => ("password-reset", PASSWORD_RESET_PATH),
-            Purpose::EmailVerification => ("email-verification", EMAIL_VERIFICATION_PATH),
-            Purpose::Invitation => ("invitation", PASSWORD_RESET_PATH),
-        };
-        let path = format!("{path}?token={}", self.token.reveal());
-        self.render_link(id, public_url, &path)
-    }
-
-    /// An invitation where passwords are off: it links to the sign-in page, without the token.
-    pub(super) fn render_sso_invitation(&self, public_url: &str) -> Email {
-        self.render_link("invitation-sso", public_url, "/sign-in")
-    }
-
-    fn render_link(&self, id: &str, public_url: &str, path: &str) -> Email {
-        let texts = Texts::of(self.language);
-        let link = format!("{}{path}", public_url.trim_end_matches('/'));
-        let brand = || ("brand", self.brand.name().into());
-        let text = texts.format(id, [("link", link.into()), brand()]) + "\n";
-        let mut subject = texts.format(&format!("{id}-subject"), [brand()]);
-        // The invited do not know the product's name, so the message has none; they do know this one.
-        if let (Purpose::Invitation, Some(name)) = (self.purpose, &self.brand.branding.name) {
-            subject = format!("{name}: {subject}");
-        }
-        let html = html! { (self.brand.header()) pre style="font-family:sans-serif;white-space:pre-wrap" { (text) } };
-        Email {
-            id: format!("{}@mesto", self.message_id),
-            to: self.to.to_string(),
-            language: texts.tag,
-            subject,
-            html: html.into_string(),
-            text,
-            calendar: None,
-            logo: self.brand.logo.clone(),
-            at: Instant::from_ms(self.at_ms),
-        }
-    }
-}
 
 /// The content of an email about a booking or a waitlist entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -144,10 +77,7 @@ impl BookingEmail {
             "footer"
         };
         let footer = texts.format(footer, [("brand", brand.name().into())]);
-        let greeting = match &self.name {
-            Some(name) => texts.format("greeting-by-name", [("name", name.as_str().into())]),
-            None => texts.get("greeting"),
-        };
+        let greeting = texts.greeting(self.name.as_deref());
         let (place, when) = (format!("{}, {}", self.desk, self.space), when(self));
         let subject = format!("{title}: {place}, {when}");
         let deadline = |at| texts.format("check-in-deadline", [("time", moment(self, at).into())]);
@@ -178,27 +108,18 @@ impl BookingEmail {
         let open = texts.get("open-booking");
         let link = self.link.as_ref().map(|link| format!("{open}: {link}\n\n"));
         let link = link.unwrap_or_default();
-        let html = html! {
-            (DOCTYPE)
-            html lang=(texts.tag) {
-                head {
-                    meta charset="utf-8";
-                    title { (title) }
-                }
-                body style="font-family:sans-serif;line-height:1.5;max-width:36rem" {
-                    (brand.header())
-                    p { (greeting) }
-                    p { (summary) }
-                    table role="presentation" {
-                        @for (name, value) in &rows {
-                            tr { td style="padding-right:1rem" { (name) } td { strong { (value) } } }
-                        }
-                    }
-                    @if let Some(link) = &self.link { p { a href=(link) style=[brand.link_style()] { (open) } } }
-                    p { small { (footer) } }
+        let body = html! {
+            p { (greeting) }
+            p { (summary) }
+            table role="presentation" {
+                @for (name, value) in &rows {
+                    tr { td style="padding:2px 16px 2px 0;color:#52605a" { (name) } td { strong { (value) } } }
                 }
             }
+            @if let Some(link) = &self.link { (brand.button(link, &open)) }
+            p style="color:#52605a" { small { (footer) } }
         };
+        let html = brand.document(texts.tag, &title, &body);
         Email {
             id: self.id.clone(),
             to: self.to.clone(),
@@ -232,6 +153,15 @@ impl BookingEmail {
             Topic::Reminder => ("reminder", ""),
             Topic::WaitEnded if self.displaced => ("wait-ended", "-displaced"),
             Topic::WaitEnded => ("wait-ended", ""),
+        }
+    }
+}
+
+impl Texts {
+    pub(super) fn greeting(&self, name: Option<&str>) -> String {
+        match name {
+            Some(name) => self.format("greeting-by-name", [("name", name.into())]),
+            None => self.get("greeting"),
         }
     }
 }
@@ -291,27 +221,6 @@ fn time(minute: u16) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::mail::fixtures::password_reset;
-
-    #[test]
-    fn a_token_is_in_the_link_and_not_in_debug_output() {
-        for language in [Language::English, Language::Russian] {
-            for (purpose, path) in [
-                (Purpose::PasswordReset, "password-reset"),
-                (Purpose::EmailVerification, "email-verification"),
-            ] {
-                let content = TokenEmail {
-                    language,
-                    purpose,
-                    ..password_reset("anna@example.com")
-                };
-                let email = content.render("https://mesto.example/");
-                assert!(!format!("{content:?} {email:?}").contains("s3cret"));
-                let link = format!(":\n\nhttps://mesto.example/{path}?token=s3cret\n\n");
-                assert!(email.text.contains(&link), "{}", email.text);
-            }
-        }
-    }
 
     fn booking_email(topic: Topic, language: Language, status: Status) -> BookingEmail {
         let from = Instant::from_ms(1_772_521_200_000);

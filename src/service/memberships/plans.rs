@@ -152,7 +152,7 @@ impl Service {
 
 const NO_PLAN: Failure = Failure::NotFound("membership plan");
 
-fn plan_named(view: &ReadView<'_>, name: &str) -> Option<MembershipPlan> {
+pub(crate) fn plan_named(view: &ReadView<'_>, name: &str) -> Option<MembershipPlan> {
     let by_id = name.trim().parse().ok();
     by_id
         .and_then(|id| query::membership_plan(view.store, id))
@@ -176,7 +176,7 @@ fn places(view: &ReadView<'_>) -> Vec<Place> {
         .collect()
 }
 
-fn allowance(view: &ReadView<'_>, user: UserId, month: Option<Month>) -> Allowance {
+pub(crate) fn allowance(view: &ReadView<'_>, user: UserId, month: Option<Month>) -> Allowance {
     let plan = query::plan_of_user(view.store, user);
     let month = month.unwrap_or_else(|| current_month(view, home_space(view, user, plan.as_ref())));
     let booked_ms = query::booked_in_month_ms(view.store, user, month);

@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Actor,
-    accounts::account::User,
+    accounts::{account::User, identity::Identity},
     ids::BookingId,
     ledger::{Break, EventKind, Head, Record, Walked},
     query::{self, AuditFilter, MAX_WALKED, Page, Place},
@@ -11,11 +11,13 @@ use mesto_booking::{
 };
 
 use crate::{
-    Admin, Consistency, Failure, Indexed, ReadView, Service, accounts::user_list::user_named,
+    Admin, Consistency, Failure, Indexed, ReadView, Service,
+    accounts::user_list::user_named,
+    bookings::{booking::shown, booking_list::Listed},
 };
 
 /// The filter and cursor of a list of audit records.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct AuditQuery {
     /// About this space, by id or slug.
     pub space: Option<String>,
@@ -60,8 +62,12 @@ pub struct ShownRecord {
     pub space: Option<(Slug, Name)>,
     /// The name of the hall that was changed.
     pub hall: Option<Name>,
-    /// The desk that was changed, as it is now.
+    /// The desk that it was about, as it is now.
     pub desk: Option<Desk>,
+    /// The booking that it was about, as it is now.
+    pub booking: Option<Listed>,
+    /// The name of the membership plan that it was about.
+    pub plan: Option<Name>,
 }
 
 /// How far the chain is proven.
@@ -164,11 +170,40 @@ fn list(view: &ReadView<'_>, wanted: &AuditQuery) -> Result<Page<ShownRecord, Pl
             | EventKind::Archived(Target::Hall(hall))
             | EventKind::Restored(Target::Hall(hall)) => (query::hall(view.store, hall), None),
             EventKind::DeskChanged { desk }
+            | EventKind::Booked { desk, .. }
+            | EventKind::Moved { to_desk: desk, .. }
+            | EventKind::Cancelled { desk, .. }
+            | EventKind::CheckedIn { desk, .. }
+            | EventKind::Identity(
+                Identity::DeskAssigned { desk, .. }
+                | Identity::DeskUnassigned { desk, .. }
+                | Identity::DeskReleased { desk, .. }
+                | Identity::DeskTakenBack { desk, .. },
+            )
             | EventKind::Archived(Target::Desk(desk))
             | EventKind::Restored(Target::Desk(desk)) => (None, query::desk(view.store, desk)),
             _ => (None, None),
         };
+        let booking = record
+            .event
+            .kind
+            .booking()
+            .and_then(|id| query::booking(view.store, id));
+        let plan = match record.event.kind {
+            EventKind::Identity(
+                Identity::PlanSaved { plan }
+                | Identity::PlanSet {
+                    plan: Some(plan), ..
+                },
+            ) => query::membership_plan(view.store, plan),
+            _ => None,
+        };
         ShownRecord {
+            booking: booking.map(|booking| Listed {
+                user: query::user(view.store, booking.user),
+                shown: shown(view, booking),
+            }),
+            plan: plan.map(|plan| plan.name),
             user,
             account: account.and_then(|user| query::user(view.store, user)),
             time_zone: space.as_ref().map(|space| space.time_zone.clone()),

@@ -67,7 +67,7 @@ pub struct SlotEnd {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Day {
     pub space: Space,
-    /// In natural order of name.
+    /// In order of floor and name.
     pub halls: Vec<Hall>,
     pub date: LocalDate,
     /// Today, in the space.
@@ -81,6 +81,8 @@ pub struct Day {
     pub books_running: bool,
     /// The halls with a desk that the viewer's membership plan does not include.
     pub halls_outside_plan: BTreeSet<HallId>,
+    /// The time that is left of the viewing member's allowance in that month; `None` if there is no limit.
+    pub allowance_ms: Option<u64>,
     /// Why the space does not open, if this is a closure.
     pub closure: Option<Option<Reason>>,
     /// When that day can first be booked somewhere in the space, if it cannot be yet.
@@ -219,7 +221,16 @@ fn day(
     } = cells(view, whole, (date, nights), moving)?;
     let is_of_date = |slot: &Slot| schedule.date_of(slot.interval.starts()) <= Some(date);
     let moving = moving.and_then(|id| query::booking(view.store, id));
+    let member = view
+        .caller
+        .filter(|caller| !caller.manages(whole.space.id) && moving.is_none());
+    let limited = member.filter(|it| {
+        query::plan_of_user(view.store, it.user).is_some_and(|plan| plan.left_ms(0).is_some())
+    });
+    let month = Some(mesto_booking::statistics::Month::of(date));
     let day = Day {
+        allowance_ms: limited
+            .and_then(|it| crate::memberships::plans::allowance(view, it.user, month).left_ms()),
         slots_of_date: slots.partition_point(is_of_date),
         ends: Vec::new(),
         grids,
@@ -247,7 +258,7 @@ fn day(
 }
 
 fn halls_by_name(whole: &WholeSpace) -> Vec<&(Hall, Vec<Desk>)> {
-    sorted_by_name(&whole.halls, |(hall, _)| hall.name.as_str())
+    crate::collation::sorted_by_floor(&whole.halls, |(hall, _)| hall.name.as_str())
 }
 
 /// How long before its start a booking must be made at least, wherever in the space that is shortest.

@@ -88,6 +88,23 @@ impl Service {
         indexed.await?.transpose()
     }
 
+    /// The name of whoever has a desk within a time, if they have agreed to be shown. From this node's state.
+    pub async fn shown_at(
+        &self,
+        caller: &Caller,
+        desk: DeskId,
+        within: Interval,
+    ) -> Result<Option<String>, Failure> {
+        let indexed = self.read(Some(caller), Consistency::LOCAL, |view| {
+            let space = query::desk(view.store, desk)
+                .filter(|_| !view.is_stranger)?
+                .space;
+            let people = query::people(view.store, space, within, Some(desk), |it| it == desk);
+            Some(people.items.first()?.name.to_string())
+        });
+        Ok(indexed.await?.value)
+    }
+
     /// Adds to a day who is in one of its halls within a time: the first page, from this node's state.
     pub async fn add_people(
         &self,

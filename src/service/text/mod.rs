@@ -8,14 +8,15 @@ mod amenities;
 mod encoding;
 mod names;
 pub(crate) mod password;
+mod person_search;
 mod slug;
 
 use std::{fmt, ops::RangeInclusive, str::FromStr};
 
 use icu_normalizer::ComposingNormalizer;
 use mesto_booking::text::{
-    DisplayName, Email, Label, MailDomain, Name, Notice, Reason, Slug, TextError, TimeZoneName,
-    Title,
+    DisplayName, Email, Label, MailDomain, Name, Notice, Phone, Reason, Slug, StaffNote, TextError,
+    TimeZoneName, Title,
 };
 
 pub(crate) use self::{
@@ -29,6 +30,7 @@ pub use self::{
     amenities::{has_amenity, parse_amenity, stored_amenity},
     encoding::{EncodingError, decode_body, decode_file, line_and_column, syntax_hint},
     names::{Search, named},
+    person_search::PersonSearch,
     slug::{LATIN_SPELLINGS, suggest_slug},
 };
 use crate::FieldError;
@@ -89,8 +91,16 @@ impl Typed for DisplayName {}
 impl Typed for Label {}
 impl Typed for Name {}
 impl Typed for Notice {}
+impl Typed for Phone {}
 impl Typed for Reason {}
 impl Typed for Title {}
+
+impl Typed for StaffNote {
+    /// Line breaks become spaces.
+    fn canonical(text: String) -> Option<String> {
+        Some(text.split_whitespace().collect::<Vec<_>>().join(" "))
+    }
+}
 
 impl Typed for Slug {
     const EXPECTED: Expected = Expected::Slug;

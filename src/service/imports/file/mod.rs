@@ -65,7 +65,8 @@ impl Kind {
         use Field::*;
         match self {
             Self::Members => &[
-                Email, Name, FirstName, LastName, Role, Plan, Status, Active, Inactive, Space,
+                Email, Name, FirstName, LastName, Role, Plan, Phone, Status, Active, Inactive,
+                Space,
             ],
             Self::Desks => &[
                 Hall, Label, Zone, Kind, Capacity, Features, X, Y, Status, Active, Inactive, Space,
@@ -88,6 +89,7 @@ pub enum Field {
     LastName,
     Role,
     Plan,
+    Phone,
     Hall,
     Label,
     Zone,
@@ -134,6 +136,7 @@ impl Field {
             Self::LastName => "last_name",
             Self::Role => "role",
             Self::Plan => "plan",
+            Self::Phone => "phone",
             Self::Hall => "hall",
             Self::Label => "label",
             Self::Zone => "zone",
@@ -254,6 +257,7 @@ pub struct MemberRow {
     pub name: Option<String>,
     pub role: Option<RoleKind>,
     pub plan: Option<String>,
+    pub phone: Option<String>,
     /// Whether the file gives the member a status other than active.
     pub is_inactive: bool,
     /// The slug of the space of a front desk.

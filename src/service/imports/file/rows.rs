@@ -227,7 +227,16 @@ impl Values<'_> {
             let why = "is a guest's name at Microsoft, and no email address";
             return Err(self.wrong(Field::Email, "malformed", why));
         }
+        let phone = self.text(Field::Phone);
+        let is_rounded = |it: &String| {
+            it.to_lowercase().contains("e+") && it.replace(',', ".").parse::<f64>().is_ok()
+        };
+        if phone.as_ref().is_some_and(is_rounded) {
+            let why = "is a number that a spreadsheet has rounded; format the column as text";
+            return Err(self.wrong(Field::Phone, "malformed", why));
+        }
         Ok(MemberRow {
+            phone,
             is_inactive: self.is_active()? == Some(false),
             email: self.required(Field::Email)?,
             name: self.name(),

@@ -136,3 +136,27 @@ email-verification =
 
 test-email-subject = Test-E-Mail von Mesto
 test-email = Dies ist eine Test-E-Mail von Mesto. Da sie angekommen ist, funktionieren die E-Mail-Einstellungen. Sie brauchen nicht zu antworten.
+
+## Buttons
+
+password-reset-action = Neues Passwort festlegen
+email-verification-action = E-Mail-Adresse bestätigen
+
+## A change of address
+
+email-change-subject = Bestätigen Sie Ihre neue E-Mail-Adresse für { $brand }
+email-change =
+    Diese Adresse soll für ein Konto bei { $brand } verwendet werden. Bestätigen Sie das innerhalb von 24 Stunden über diesen Link:
+
+    { $link }
+
+    Wenn die Anfrage nicht von Ihnen stammt, verwenden Sie den Link nicht: Ihre Adresse würde sonst einem fremden Konto zugeordnet.
+email-change-action = Neue Adresse bestätigen
+address-changed-subject = Die E-Mail-Adresse Ihres Kontos bei { $brand } wurde geändert
+address-changed =
+    Ihr Konto bei { $brand } hat eine neue E-Mail-Adresse; an diese hier gehen keine E-Mails mehr. Melden Sie sich mit der neuen Adresse an:
+
+    { $link }
+
+    Wenn Sie diese Änderung nicht erwartet haben, wenden Sie sich an das Team Ihres Standorts.
+address-changed-action = Anmelden

@@ -136,3 +136,27 @@ email-verification =
 
 test-email-subject = Test email from Mesto
 test-email = This is a test email from Mesto. Since it has arrived, the mail settings work. You need not reply.
+
+## Buttons
+
+password-reset-action = Choose a new password
+email-verification-action = Verify your email
+
+## A change of address
+
+email-change-subject = Confirm your new email for { $brand }
+email-change =
+    We received a request to use this address for a { $brand } account. Use this link within 24 hours to confirm it:
+
+    { $link }
+
+    If you did not request this, do not use the link: it would give your address to somebody else's account.
+email-change-action = Confirm the new address
+address-changed-subject = The email of your { $brand } account has changed
+address-changed =
+    Your { $brand } account has a new email address, and this one no longer gets its emails. Sign in with the new address:
+
+    { $link }
+
+    If you did not expect this change, contact the staff of your space.
+address-changed-action = Sign in

@@ -13,3 +13,16 @@ invitation-sso =
     An account has been created for you to book desks and rooms. Sign in here with your company account:
 
     { $link }
+invitation-action = Choose a password
+invitation-sso-action = Sign in
+
+## An invitation to register
+
+registration-subject = Your invitation to book desks
+registration =
+    You are invited to book desks and rooms. Use this link to create your account:
+
+    { $link }
+
+    If you did not expect this email, you can ignore it.
+registration-action = Create your account

@@ -136,3 +136,27 @@ email-verification =
 
 test-email-subject = Correo de prueba de Mesto
 test-email = Este es un correo de prueba de Mesto. Como ha llegado, la configuración del correo funciona. No es necesario responder.
+
+## Buttons
+
+password-reset-action = Elegir una contraseña nueva
+email-verification-action = Verificar tu correo
+
+## A change of address
+
+email-change-subject = Confirma tu nuevo correo para { $brand }
+email-change =
+    Hemos recibido una solicitud para usar esta dirección en una cuenta de { $brand }. Confírmala con este enlace en un plazo de 24 horas:
+
+    { $link }
+
+    Si no lo has solicitado, no uses el enlace: tu dirección pasaría a la cuenta de otra persona.
+email-change-action = Confirmar la nueva dirección
+address-changed-subject = El correo de tu cuenta de { $brand } ha cambiado
+address-changed =
+    Tu cuenta de { $brand } tiene una nueva dirección de correo, y esta ya no recibirá sus mensajes. Inicia sesión con la nueva dirección:
+
+    { $link }
+
+    Si no esperabas este cambio, contacta con el personal de tu espacio.
+address-changed-action = Iniciar sesión

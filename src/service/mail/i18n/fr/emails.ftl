@@ -139,3 +139,27 @@ email-verification =
 
 test-email-subject = E-mail de test de Mesto
 test-email = Ceci est un e-mail de test de Mesto. Puisqu’il est arrivé, les paramètres de messagerie fonctionnent. Il est inutile d’y répondre.
+
+## Buttons
+
+password-reset-action = Choisir un nouveau mot de passe
+email-verification-action = Vérifier votre adresse
+
+## A change of address
+
+email-change-subject = Confirmez votre nouvelle adresse pour { $brand }
+email-change =
+    Nous avons reçu une demande d’utilisation de cette adresse pour un compte { $brand }. Confirmez-la avec ce lien sous 24 heures :
+
+    { $link }
+
+    Si cette demande ne vient pas de vous, n’utilisez pas le lien : votre adresse serait attribuée au compte de quelqu’un d’autre.
+email-change-action = Confirmer la nouvelle adresse
+address-changed-subject = L’adresse de votre compte { $brand } a changé
+address-changed =
+    Votre compte { $brand } a une nouvelle adresse e-mail, et celle-ci ne reçoit plus ses messages. Connectez-vous avec la nouvelle adresse :
+
+    { $link }
+
+    Si vous n’attendiez pas ce changement, contactez l’équipe de votre espace.
+address-changed-action = Se connecter

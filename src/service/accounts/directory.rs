@@ -1,0 +1,407 @@
+//! The member directory: searching, sorting and counting accounts, for staff and for members who look for a colleague.
+//!
+//! There is no index by name. A search reads the accounts a page at a time, so that writes never wait for it.
+
+use std::cmp::Ordering;
+
+use mesto_booking::{
+    accounts::{
+        account::{Role, User, UserStatus},
+        unproven::is_stranger,
+    },
+    ids::{MembershipPlanId, UserId},
+    imports::needs_invitation,
+    memberships::plan::MembershipPlan,
+    query::{self, MAX_PAGE_ITEMS, Page, UserCursor, UserFilter},
+    text::{DisplayName, Email},
+};
+
+use super::user_list::user_named;
+use crate::{
+    Caller, Consistency, Failure, Indexed, ReadView, Service, Staff,
+    collation::compare,
+    memberships::{
+        assignments::{AssignedDesk, desks_of},
+        plans::{Allowance, allowance, plan_named},
+    },
+    text::{AddressPrefix, PersonSearch},
+};
+
+/// The most pages of accounts that one search reads.
+const PAGES_MAX: usize = 100_000 / MAX_PAGE_ITEMS;
+
+/// The conditions that accounts must meet.
+#[derive(Debug, Clone, Default)]
+pub struct UserSearch {
+    pub filter: UserFilter,
+    pub words: PersonSearch,
+    /// A membership plan by id or name, or `none` for accounts without one.
+    pub plan: Option<String>,
+}
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum SortKey {
+    #[default]
+    Name,
+    Email,
+    Plan,
+    Joined,
+}
+
+/// The order of the directory, and the part of it that is wanted.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Window {
+    pub sort: SortKey,
+    pub descending: bool,
+    pub offset: usize,
+    pub limit: usize,
+}
+
+#[derive(Debug, Clone, Default)]
+pub struct Directory {
+    /// The accounts in the window, each with whether it still needs its invitation.
+    pub rows: Vec<(User, bool)>,
+    pub plans: Vec<MembershipPlan>,
+    /// The number of accounts that the search finds.
+    pub found: usize,
+    pub totals: Totals,
+    /// Whether every account was read.
+    pub complete: bool,
+}
+
+/// Counts of all accounts that are not erased, whatever the search.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Totals {
+    pub all: usize,
+    pub suspended: usize,
+    pub without_plan: usize,
+}
+
+/// One account, with the records that its page shows.
+#[derive(Debug, Clone)]
+pub struct MemberDetails {
+    pub user: User,
+    pub plans: Vec<MembershipPlan>,
+    /// The plan and the booked time of the current month.
+    pub allowance: Allowance,
+    pub desks: Vec<AssignedDesk>,
+    pub needs_invitation: bool,
+    pub has_second_factor: bool,
+}
+
+/// A person that a picker offers.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Suggestion {
+    pub id: UserId,
+    pub name: String,
+    /// Only for staff.
+    pub email: Option<Email>,
+}
+
+/// A search whose plan has been looked up.
+struct Matcher<'a> {
+    search: &'a UserSearch,
+    plan: Option<Option<MembershipPlanId>>,
+    prefix: Option<AddressPrefix>,
+}
+
+impl<'a> Matcher<'a> {
+    fn new(view: &ReadView<'_>, search: &'a UserSearch) -> Result<Self, Failure> {
+        require_directory(view)?;
+        let plan = search
+            .plan
+            .as_deref()
+            .map(|name| match plan_named(view, name) {
+                None if name != "none" => Err(Failure::NotFound("membership plan")),
+                found => Ok(found.map(|plan| plan.id)),
+            });
+        Ok(Self {
+            search,
+            plan: plan.transpose()?,
+            prefix: search.filter.email.as_deref().map(AddressPrefix::new),
+        })
+    }
+
+    fn takes(&self, user: &User) -> bool {
+        let has_prefix = |prefix: &AddressPrefix| user.email.iter().any(|it| prefix.matches(it));
+        self.search.filter.takes(user)
+            && self.plan.is_none_or(|plan| user.plan.0 == plan)
+            && self.prefix.as_ref().is_none_or(has_prefix)
+            && self.search.words.matches(&[user.name(), address(user)])
+    }
+}
+
+/// Whether the caller of a read may search all accounts and open them.
+fn sees_members(view: &ReadView<'_>) -> bool {
+    view.caller
+        .is_none_or(|caller| may_search(view, caller.role))
+}
+
+fn may_search(view: &ReadView<'_>, role: Role) -> bool {
+    match role {
+        Role::Admin => true,
+        Role::FrontDesk(_) => query::settings(view.store)
+            .front_desk_sees_members
+            .0
+            .is_some(),
+        Role::Member => false,
+    }
+}
+
+fn require_directory(view: &ReadView<'_>) -> Result<(), Failure> {
+    sees_members(view).then_some(()).ok_or(Failure::Forbidden)
+}
+
+fn address(user: &User) -> &str {
+    user.email.as_ref().map_or("", Email::as_str)
+}
+
+impl Service {
+    /// Whether this node's state lets the caller search all accounts. It decides which links a page shows, and nothing else.
+    #[must_use]
+    pub fn shows_members_to(&self, caller: &Caller) -> bool {
+        let read = self.read_local(|view| may_search(view, caller.role));
+        read.is_ok_and(|read| read.value)
+    }
+
+    /// A page of the accounts that a search finds: by address if the search has the start of one, or else oldest first.
+    ///
+    /// # Errors
+    /// Fails if the plan is not known, or the caller may not search.
+    pub async fn users(
+        &self,
+        staff: &Staff,
+        consistency: Consistency,
+        search: &UserSearch,
+        after: Option<&UserCursor>,
+        limit: usize,
+    ) -> Result<Indexed<Page<User, UserCursor>>, Failure> {
+        let matcher = self.read(staff, consistency, |view| Matcher::new(view, search));
+        let Indexed {
+            value: matcher,
+            index,
+        } = matcher.await?.transpose()?;
+        let filter = UserFilter {
+            email: matcher.prefix.as_ref().map(|it| it.stored.clone()),
+            ..search.filter
+        };
+        let is_narrow = matcher.plan.is_some() || !search.words.is_empty();
+        let (pages, step) = if is_narrow {
+            (PAGES_MAX, MAX_PAGE_ITEMS)
+        } else {
+            (1, limit)
+        };
+        let (mut items, mut next) = (Vec::<User>::new(), after.cloned());
+        for _ in 0..pages {
+            let read = |view: &ReadView<'_>| {
+                query::users_filtered(view.store, &filter, next.as_ref(), step)
+            };
+            let page = self.read_local(read)?.value;
+            items.extend(page.items.into_iter().filter(|user| matcher.takes(user)));
+            next = page.next;
+            if items.len() > limit {
+                items.truncate(limit);
+                next = items.last().map(|last| match (&filter.email, &last.email) {
+                    (Some(_), Some(email)) => UserCursor::Email(email.clone()),
+                    _ => UserCursor::Id(last.id),
+                });
+            }
+            if next.is_none() || items.len() == limit {
+                break;
+            }
+            tokio::task::yield_now().await;
+        }
+        let value = Page { items, next };
+        Ok(Indexed { value, index })
+    }
+
+    /// A sorted part of the accounts that a search finds. Erased accounts are left out unless the search asks for them.
+    ///
+    /// # Errors
+    /// Fails if the plan is not known, or the caller may not search.
+    pub async fn directory(
+        &self,
+        staff: &Staff,
+        consistency: Consistency,
+        search: &UserSearch,
+        window: Window,
+    ) -> Result<Indexed<Directory>, Failure> {
+        let first = self.read(staff, consistency, |view| {
+            Matcher::new(view, search).map(|it| (it, query::membership_plans(view.store)))
+        });
+        let Indexed {
+            value: (matcher, plans),
+            index,
+        } = first.await?.transpose()?;
+        let (mut users, mut totals) = (Vec::new(), Totals::default());
+        let complete = self.each_user(|_, user| {
+            let is_erased = user.status == UserStatus::Erased;
+            totals.all += usize::from(!is_erased);
+            totals.suspended += usize::from(user.status == UserStatus::Disabled);
+            totals.without_plan += usize::from(!is_erased && user.plan.0.is_none());
+            if (!is_erased || search.filter.status.is_some()) && matcher.takes(&user) {
+                users.push(user);
+            }
+        });
+        let (complete, found) = (complete.await?, users.len());
+        let plan_name = |user: &User| {
+            let plan = plans.iter().find(|plan| Some(plan.id) == user.plan.0);
+            plan.map_or("", |plan| plan.name.as_str())
+        };
+        keep_first(
+            &mut users,
+            window.offset.saturating_add(window.limit),
+            |one, other| {
+                let by_key = match window.sort {
+                    SortKey::Name => compare(one.name(), other.name()),
+                    SortKey::Email => address(one).cmp(address(other)),
+                    SortKey::Plan => compare(plan_name(one), plan_name(other))
+                        .then_with(|| compare(one.name(), other.name())),
+                    SortKey::Joined => Ordering::Equal,
+                };
+                let order = by_key.then(one.id.cmp(&other.id));
+                if window.descending {
+                    order.reverse()
+                } else {
+                    order
+                }
+            },
+        );
+        let rows = self.read_local(|view| {
+            let shown = users.into_iter().skip(window.offset);
+            let row = |user: User| {
+                let is_invited = needs_invitation(view.store, &user);
+                (user, is_invited)
+            };
+            shown.map(row).collect()
+        });
+        let value = Directory {
+            rows: rows?.value,
+            plans,
+            found,
+            totals,
+            complete,
+        };
+        Ok(Indexed { value, index })
+    }
+
+    /// The first people whose names match, for a picker. A caller who may not search all accounts finds only colleagues who have
+    /// agreed to be shown, only by name, and learns no address.
+    pub async fn suggest_people(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        search: &PersonSearch,
+        limit: usize,
+    ) -> Result<Indexed<Vec<Suggestion>>, Failure> {
+        let rights = self.read_own(caller, consistency, |view| {
+            let caller = view.caller.filter(|caller| !caller.is_stranger)?;
+            Some(may_search(view, caller.role))
+        });
+        let Indexed {
+            value: sees_all,
+            index,
+        } = rights.await?;
+        let mut users = Vec::new();
+        if let Some(sees_all) = sees_all.filter(|_| !search.is_empty()) {
+            let visit = |view: &ReadView<'_>, user: User| {
+                let is_found = if sees_all {
+                    user.status != UserStatus::Erased
+                        && search.matches(&[user.name(), address(&user)])
+                } else {
+                    shown_name(view, &user).is_some_and(|name| search.matches(&[name.as_str()]))
+                };
+                if is_found {
+                    users.push(user);
+                }
+            };
+            self.each_user(visit).await?;
+        }
+        keep_first(&mut users, limit, |one, other| {
+            compare(one.name(), other.name()).then(one.id.cmp(&other.id))
+        });
+        let suggest = |user: User| Suggestion {
+            id: user.id,
+            name: user.name().to_owned(),
+            email: user.email.filter(|_| sees_all == Some(true)),
+        };
+        let value = users.into_iter().map(suggest).collect();
+        Ok(Indexed { value, index })
+    }
+
+    /// An account by id or email; an erased one by id only.
+    ///
+    /// # Errors
+    /// Fails if there is no such account, or the caller may not search.
+    pub async fn member_details(
+        &self,
+        staff: &Staff,
+        consistency: Consistency,
+        name: &str,
+    ) -> Result<Indexed<MemberDetails>, Failure> {
+        let read = self.read(staff, consistency, |view| {
+            require_directory(view)?;
+            let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
+            let mut desks = desks_of(view, user.id);
+            desks.retain(|it| view.caller.is_none_or(|caller| caller.manages(it.space.id)));
+            let factor = query::second_factor(view.store, user.id);
+            Ok(MemberDetails {
+                plans: query::membership_plans(view.store),
+                allowance: allowance(view, user.id, None),
+                desks,
+                needs_invitation: needs_invitation(view.store, &user),
+                has_second_factor: factor.is_some_and(|it| it.confirmed_at.is_some()),
+                user,
+            })
+        });
+        read.await?.transpose()
+    }
+
+    /// The address of a person whom [`Self::suggest_people`] offers to the caller. It is for a booking, and not to be shown.
+    pub fn address_of_suggested(
+        &self,
+        caller: &Caller,
+        id: UserId,
+    ) -> Result<Option<Email>, Failure> {
+        let read = self.read_local(|view| {
+            let user = query::user(view.store, id).filter(|_| !caller.is_stranger)?;
+            let is_offered = may_search(view, caller.role) || shown_name(view, &user).is_some();
+            user.email.filter(|_| is_offered)
+        });
+        Ok(read?.value)
+    }
+
+    /// Visits the accounts, and returns whether that was all of them.
+    async fn each_user(&self, mut visit: impl FnMut(&ReadView<'_>, User)) -> Result<bool, Failure> {
+        let mut after = None;
+        for _ in 0..PAGES_MAX {
+            let next = self.read_local(|view| {
+                let page = query::users(view.store, after, MAX_PAGE_ITEMS);
+                page.items.into_iter().for_each(|user| visit(view, user));
+                page.next
+            });
+            after = next?.value;
+            if after.is_none() {
+                return Ok(true);
+            }
+            tokio::task::yield_now().await;
+        }
+        Ok(false)
+    }
+}
+
+/// The name under which other members may find a user.
+pub(crate) fn shown_name<'a>(view: &ReadView<'_>, user: &'a User) -> Option<&'a DisplayName> {
+    let is_shown =
+        user.is_active() && user.privacy().show_on_plan && !is_stranger(view.store, user);
+    user.display_name.as_ref().filter(|_| is_shown)
+}
+
+/// Keeps the first `count` users in an order, and sorts only those.
+fn keep_first(users: &mut Vec<User>, count: usize, order: impl Fn(&User, &User) -> Ordering) {
+    if count < users.len() {
+        users.select_nth_unstable_by(count, &order);
+        users.truncate(count);
+    }
+    users.sort_unstable_by(order);
+}

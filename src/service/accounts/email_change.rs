@@ -1,0 +1,59 @@
+//! A member's change of their own address, and the notice to the address that an account has left.
+
+use mesto_booking::{
+    accounts::{access::AccessCommand, account::User},
+    format::Since,
+    query,
+    secret::TokenHash,
+    text::Email,
+};
+
+use super::{email_links::LABEL, tokens::SecretToken};
+use crate::{Caller, Failure, Service, Write, mail::EmailKind};
+
+impl Service {
+    /// Sends a link to a new address. The account takes that address when the link is confirmed.
+    ///
+    /// # Errors
+    /// Fails if the sign-in was too long ago, too many emails were asked for, or the registration policy excludes the domain.
+    pub async fn request_email_change(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        email: &Email,
+    ) -> Result<u64, Failure> {
+        self.require_fresh_sign_in(caller).await?;
+        self.count_email(&format!("verification {}", caller.user), None)?;
+        let request = write.secret_request(self, caller.actor());
+        let issued = self.propose_with_secret(request, LABEL, |drawn| {
+            let command = AccessCommand::RequestEmailChange {
+                since: Since,
+                user: caller.user,
+                email: email.clone(),
+                hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
+            };
+            Ok(command.into())
+        });
+        self.write_to(email, issued.await?, EmailKind::EmailChange)
+    }
+
+    /// Tells the address that an account had `before`, if it has another one now. The email does not name the new one, because a
+    /// mistyped address may be a stranger's.
+    pub(super) fn tell_old_address(&self, before: &User) {
+        let now = self.read_local(|view| query::user(view.store, before.id));
+        let Some(now) = now.ok().and_then(|read| read.value) else {
+            return;
+        };
+        if let Some(old) = &before.email
+            && now.email.is_some_and(|new| new != *old)
+        {
+            let id = format!("{}-{}-{}", now.id, now.version, self.cluster_name());
+            self.queue_email(
+                old,
+                Some(now.id),
+                EmailKind::AddressChanged,
+                (id, String::new()),
+            );
+        }
+    }
+}

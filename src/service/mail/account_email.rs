@@ -1,0 +1,182 @@
+//! Renders the emails about an account: password reset, verification, invitation and a change of address.
+
+use maud::html;
+use mesto_booking::{
+    Instant,
+    accounts::token::Purpose,
+    settings::Language,
+    text::{self, DisplayName},
+};
+use serde::{Deserialize, Serialize};
+
+use super::{Brand, Email, i18n::Texts};
+use crate::accounts::sessions::Secret;
+
+/// The page that a password reset email links to.
+pub const PASSWORD_RESET_PATH: &str = "/password-reset";
+/// The page that a verification email links to.
+pub const EMAIL_VERIFICATION_PATH: &str = "/email-verification";
+
+/// The reason for an email about an account. Nodes forward it by position, so a new one goes last.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EmailKind {
+    PasswordReset,
+    EmailVerification,
+    /// The first password of an imported member.
+    Invitation,
+    /// The link that confirms a new address.
+    EmailChange,
+    /// An invitation to register.
+    Registration,
+    /// The notice to an address that an account has left. It has no token.
+    AddressChanged,
+}
+
+impl EmailKind {
+    /// How long such an email is retried.
+    pub(super) const fn ttl_ms(self) -> u64 {
+        match self {
+            Self::PasswordReset => Purpose::PasswordReset.ttl_ms(),
+            Self::Invitation => Purpose::Invitation.ttl_ms(),
+            _ => Purpose::EmailVerification.ttl_ms(),
+        }
+    }
+}
+
+/// The content of an email about an account.
+#[derive(Debug, Clone)]
+pub struct TokenEmail {
+    pub to: text::Email,
+    /// The name in the greeting. Only a name that staff have entered goes here: anybody can type a stranger's address.
+    pub name: Option<DisplayName>,
+    pub language: Language,
+    /// The part of the `Message-ID` before the `@`, in visible ASCII.
+    pub message_id: String,
+    pub at_ms: u64,
+    pub purpose: EmailKind,
+    pub token: Secret,
+    pub brand: Brand,
+}
+
+impl TokenEmail {
+    /// `public_url` is the base of the link.
+    #[must_use]
+    pub fn render(&self, public_url: &str) -> Email {
+        let token = self.token.reveal();
+        let with_token = |path| format!("{path}?token={token}");
+        let (id, path) = match self.purpose {
+            EmailKind::PasswordReset => ("password-reset", with_token(PASSWORD_RESET_PATH)),
+            EmailKind::EmailVerification => {
+                ("email-verification", with_token(EMAIL_VERIFICATION_PATH))
+            }
+            EmailKind::Invitation => ("invitation", with_token(PASSWORD_RESET_PATH)),
+            EmailKind::EmailChange => ("email-change", with_token(EMAIL_VERIFICATION_PATH)),
+            EmailKind::Registration => {
+                let to: String =
+                    url::form_urlencoded::byte_serialize(self.to.as_str().as_bytes()).collect();
+                (
+                    "registration",
+                    format!("/register?invite={token}&email={to}"),
+                )
+            }
+            EmailKind::AddressChanged => ("address-changed", "/sign-in".to_owned()),
+        };
+        self.render_link(id, public_url, &path)
+    }
+
+    /// An invitation where passwords are off: it links to the sign-in page, without the token.
+    pub(super) fn render_sso_invitation(&self, public_url: &str) -> Email {
+        self.render_link("invitation-sso", public_url, "/sign-in")
+    }
+
+    fn render_link(&self, id: &str, public_url: &str, path: &str) -> Email {
+        let texts = Texts::of(self.language);
+        let link = format!("{}{path}", public_url.trim_end_matches('/'));
+        let brand = || ("brand", self.brand.name().into());
+        let mut text = texts.format(id, [("link", link.as_str().into()), brand()]) + "\n";
+        let mut subject = texts.format(&format!("{id}-subject"), [brand()]);
+        if matches!(
+            self.purpose,
+            EmailKind::Invitation | EmailKind::Registration
+        ) {
+            text = format!(
+                "{}\n\n{text}",
+                texts.greeting(self.name.as_ref().map(DisplayName::as_str))
+            );
+            // The invited do not know the product's name, so the message has none; they do know this one.
+            if let Some(name) = &self.brand.branding.name {
+                subject = format!("{name}: {subject}");
+            }
+        }
+        let body = html! {
+            @for paragraph in text.trim_end().split("\n\n") {
+                @if paragraph == link {
+                    (self.brand.button(&link, &texts.get(&format!("{id}-action"))))
+                    p style="color:#52605a;font-size:13px;word-break:break-all" { (link) }
+                } @else {
+                    p { (paragraph) }
+                }
+            }
+        };
+        Email {
+            id: format!("{}@mesto", self.message_id),
+            to: self.to.to_string(),
+            language: texts.tag,
+            html: self
+                .brand
+                .document(texts.tag, &subject, &body)
+                .into_string(),
+            subject,
+            text,
+            calendar: None,
+            logo: self.brand.logo.clone(),
+            at: Instant::from_ms(self.at_ms),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::mail::{fixtures::password_reset, languages};
+
+    #[test]
+    fn a_token_is_in_the_link_and_the_button_but_not_in_debug_output() {
+        for texts in languages() {
+            for (purpose, path) in [
+                (EmailKind::PasswordReset, "password-reset?token=s3cret"),
+                (
+                    EmailKind::EmailVerification,
+                    "email-verification?token=s3cret",
+                ),
+                (EmailKind::EmailChange, "email-verification?token=s3cret"),
+                (EmailKind::Invitation, "password-reset?token=s3cret"),
+                (
+                    EmailKind::Registration,
+                    "register?invite=s3cret&email=a%2Bb%40example.com",
+                ),
+            ] {
+                let content = TokenEmail {
+                    language: texts.tag.parse().expect("a language"),
+                    name: "<b>Anna".parse().ok(),
+                    purpose,
+                    ..password_reset("a+b@example.com")
+                };
+                let email = content.render("https://mesto.example/");
+                assert!(!format!("{content:?} {email:?}").contains("s3cret"));
+                let link = format!("https://mesto.example/{path}");
+                assert!(
+                    email.text.contains(&format!(":\n\n{link}\n\n")),
+                    "{}",
+                    email.text
+                );
+                let button = format!("href=\"{}\"", link.replace('&', "&amp;"));
+                assert!(
+                    email.html.contains(&button) && !email.html.contains("<b>"),
+                    "{}",
+                    email.html
+                );
+            }
+        }
+    }
+}
