@@ -54,6 +54,7 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(bookings::feeds::mine))
         .routes(routes!(mail::preferences, mail::set_preferences))
         .routes(routes!(accounts::email_links::request_email_verification))
+        .routes(routes!(accounts::email_links::request_email_change))
         .routes(routes!(accounts::credentials::sessions))
         .routes(routes!(accounts::credentials::close_session))
         .routes(routes!(
@@ -120,7 +121,11 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(spaces::blocks::create, spaces::blocks::list))
         .routes(routes!(spaces::blocks::remove))
         .routes(routes!(accounts::admin::list))
-        .routes(routes!(accounts::admin::show, accounts::admin::change))
+        .routes(routes!(
+            accounts::admin::show,
+            accounts::admin::change,
+            accounts::admin::erase
+        ))
         .routes(routes!(
             memberships::plans::create,
             memberships::plans::list

@@ -4,7 +4,11 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use mesto_booking::query::{UserCursor, UserFilter};
-use mesto_service::{Failure, accounts::user_list::UserChange};
+use mesto_service::{
+    Failure,
+    accounts::{directory::UserSearch, user_list::UserChange},
+    text::PersonSearch,
+};
 
 use super::wire::{
     account::{NewPassword, RoleChange, UserBody},
@@ -13,8 +17,8 @@ use super::wire::{
 use crate::{
     App,
     extract::{
-        Administrator, IfMatch, Json, NoParameters, Operator, PageOf, Paging, Parameters, PathText,
-        Query, RawQuery, address_in_query, bad_query,
+        Administrator, IfMatch, Json, NoBody, NoParameters, Operator, PageOf, Paging, Parameters,
+        PathText, Query, RawQuery, StaffMember, address_in_query, bad_query,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -24,7 +28,7 @@ use crate::{
 /// The filter and cursor of a list of accounts.
 #[derive(Debug)]
 pub(crate) struct UserQuery {
-    filter: UserFilter,
+    search: UserSearch,
     after: Option<UserCursor>,
     limit: usize,
 }
@@ -32,31 +36,33 @@ pub(crate) struct UserQuery {
 /// Accounts
 ///
 /// Oldest first, or by address where `email` is given. A page may hold fewer than `limit`, even none, though more follow: go
-/// by `next_cursor`.
+/// by `next_cursor`. The front desk may call this where the setting `front_desk_sees_members` is on.
 #[utoipa::path(get, path = "/api/v1/admin/users", tag = "admin", operation_id = "list_users",
     params(
         ("role" = Option<String>, Query, description = "`member`, `front_desk` or `admin`", pattern = "^(member|front_desk|admin)$"),
         ("status" = Option<String>, Query, description = "`active`, `disabled` or `erased`", pattern = "^(active|disabled|erased)$"),
         ("email" = Option<String>, Query, description = "The beginning of the address; letter case does not count", min_length = 1, max_length = 254),
+        ("q" = Option<String>, Query, description = "The start of any word of the name or the address; letter case and accents do not count. Several words must all match", max_length = 254),
+        ("plan" = Option<String>, Query, description = "A membership plan's id or name, or `none`", min_length = 1),
         Paging,
     ),
-    responses((status = 200, description = "A page of accounts", body = ListBody<UserBody>)))]
+    responses((status = 200, description = "A page of accounts", body = ListBody<UserBody>), (status = 404, description = "`not_found`: there is no such plan")))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
-    Administrator(admin): Administrator,
+    StaffMember(staff): StaffMember,
     query: Query<UserQuery>,
 ) -> Result<JsonResponse<ListBody<UserBody>>, Problem> {
     let UserQuery {
-        filter,
+        search,
         after,
         limit,
     } = query.value;
     let result = app
         .service
-        .users(&admin, query.consistency, &filter, after.as_ref(), limit)
+        .users(&staff, query.consistency, &search, after.as_ref(), limit)
         .await?;
     Ok(JsonResponse::ok(result, |page| {
-        ListBody::new(&page.items, page.next.map(Cursor), UserBody::show)
+        ListBody::new(&page.items, page.next.map(Cursor), UserBody::for_staff)
     }))
 }
 
@@ -65,6 +71,8 @@ impl Parameters for UserQuery {
         ("role", false),
         ("status", false),
         ("email", false),
+        ("q", false),
+        ("plan", false),
         ("cursor", false),
         ("limit", false),
     ];
@@ -85,12 +93,21 @@ impl Parameters for UserQuery {
             }
             text => text,
         };
+        let words = query.one("q").unwrap_or_default();
+        if words.chars().count() > PersonSearch::MAX_CHARS {
+            return Err(bad_query("q", "it is longer than any name or address"));
+        }
+        let plan = query.one("plan");
         let PageOf { cursor, limit } = PageOf::<Cursor<UserCursor>>::take(query)?;
         Ok(Self {
-            filter: UserFilter {
-                role: role.transpose()?,
-                status: status.transpose()?,
-                email,
+            search: UserSearch {
+                filter: UserFilter {
+                    role: role.transpose()?,
+                    status: status.transpose()?,
+                    email,
+                },
+                words: PersonSearch::new(&words),
+                plan,
             },
             after: cursor.map(|Cursor(after)| after),
             limit,
@@ -99,27 +116,35 @@ impl Parameters for UserQuery {
 }
 
 /// An account
+///
+/// The front desk may call this where the setting `front_desk_sees_members` is on.
 #[utoipa::path(get, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "show_user",
     params(("user" = String, Path, description = "The user's id or email address")),
     responses((status = 200, description = "The account", body = UserBody)))]
 pub(crate) async fn show(
     State(app): State<Arc<App>>,
-    Administrator(admin): Administrator,
+    StaffMember(staff): StaffMember,
     PathText(user): PathText,
     query: Query<NoParameters>,
 ) -> Result<JsonResponse<UserBody>, Problem> {
-    let result = app.service.user(&admin, query.consistency, &user).await?;
-    Ok(JsonResponse::ok(result, |user| UserBody::show(&user)).version(|user| user.version))
+    let result = app
+        .service
+        .member_details(&staff, query.consistency, &user)
+        .await?;
+    Ok(JsonResponse::ok(result, |it| UserBody::for_staff(&it.user)).version(|user| user.version))
 }
 
 /// Change an account
 ///
-/// Changes its role, its status and its membership plan in one step. Suspending an account closes its sessions; its bookings stay.
+/// Changes its role, status, membership plan and details in one step. Suspending an account closes its sessions; its bookings stay
+/// unless `cancel_bookings` is set. A new address is not verified, links that went to the old one stop working, and the old one is
+/// told. Only the operator can change an administrator's address.
 #[utoipa::path(patch, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "change_user", request_body = UserChangeRequest,
     params(("user" = String, Path, description = "The user's id or email address"), IfMatch),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
         (status = 403, description = "`email_unverified`: a plan for an address that must be verified first"),
+        (status = 409, description = "`email_taken`; `upgrade_pending`"),
         (status = 412, description = "`version_mismatch`"),
 ))]
 pub(crate) async fn change(
@@ -134,7 +159,24 @@ pub(crate) async fn change(
         .service
         .change_user(&admin, &request.write, &user, change)
         .await?;
-    Ok(JsonResponse::ok(result, |user| UserBody::show(&user)).version(|user| user.version))
+    Ok(JsonResponse::ok(result, |user| UserBody::for_staff(&user)).version(|user| user.version))
+}
+
+/// Erase an account
+///
+/// As `DELETE /me` does: removes personal data, the password and sessions, and cancels upcoming bookings; past bookings stay without
+/// a name. An administrator erases their own account with `DELETE /me`.
+#[utoipa::path(delete, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "erase_user",
+    params(("user" = String, Path, description = "The user's id or email address")),
+    responses((status = 204, description = "The account is erased")))]
+pub(crate) async fn erase(
+    State(app): State<Arc<App>>,
+    Administrator(admin): Administrator,
+    PathText(user): PathText,
+    NoBody { write }: NoBody,
+) -> Result<NoContent, Problem> {
+    let index = app.service.erase_user(&admin, &write, &user).await?;
+    Ok(NoContent { index })
 }
 
 /// Give a user a role
@@ -160,16 +202,15 @@ pub(crate) async fn set_role(
         expected_version => {
             let change = UserChange {
                 role: Some(role),
-                disabled: None,
-                plan: None,
                 expected_version,
+                ..UserChange::default()
             };
             app.service
                 .change_user(&admin, write, &user, change)
                 .await?
         }
     };
-    Ok(JsonResponse::ok(result, |user| UserBody::show(&user)).version(|user| user.version))
+    Ok(JsonResponse::ok(result, |user| UserBody::for_staff(&user)).version(|user| user.version))
 }
 
 /// Set a user's password

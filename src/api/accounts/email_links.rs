@@ -5,6 +5,7 @@ use std::sync::Arc;
 use axum::{Extension, extract::State};
 use mesto_service::{Context, Indexed};
 
+use super::wire::account::NewEmail;
 use super::wire::credentials::{AcceptedBody, ForgottenBody, PasswordResetBody, VerificationBody};
 use crate::{
     App,
@@ -80,11 +81,37 @@ pub(crate) async fn request_email_verification(
     Ok(accepted(index))
 }
 
+/// Change my address
+///
+/// Sends a link to the new address, whose token `POST /email-verifications/confirm` takes. The account keeps its address until
+/// then. The token is valid for a day, and ends with a new password or a sign-out everywhere. Requires a session that was opened
+/// within the last fifteen minutes.
+#[utoipa::path(post, path = "/api/v1/me/email", tag = "me", request_body = NewEmail, responses(
+    (status = 202, description = "An email is on its way", body = AcceptedBody),
+    (status = 403, description = "`sign_in_too_old`: sign in again first; `email_domain_refused`: only some domains may register"),
+    (status = 409, description = "`email_taken`: it is the account's own address; `mail_off`; `upgrade_pending`"),
+    (status = 429, description = "`too_many_attempts`: too many emails"),
+))]
+pub(crate) async fn request_email_change(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    request: Json<NewEmail>,
+) -> Result<JsonResponse<AcceptedBody>, Problem> {
+    let email = request.value.parse()?;
+    let index = app
+        .service
+        .request_email_change(&caller, &request.write, &email)
+        .await?;
+    Ok(accepted(index))
+}
+
 /// Verify an address
 ///
-/// With the token of an email, signed in or not.
+/// With the token of an email, signed in or not. A token from `POST /me/email` makes its address the account's.
 #[utoipa::path(post, path = "/api/v1/email-verifications/confirm", tag = "accounts", security(()), request_body = VerificationBody, responses(
     (status = 204, description = "The address is verified"),
+    (status = 403, description = "`email_domain_refused`: the new address is not in a domain that may register"),
+    (status = 409, description = "`email_taken`: another account has the new address"),
     (status = 422, description = "`token_invalid`: it was used, has expired, or a newer one has taken its place"),
     (status = 429, description = "`too_many_attempts`: too many wrong tokens from this address"),
 ))]

@@ -64,10 +64,10 @@ pub(crate) async fn change(
 /// Invite somebody
 ///
 /// The token lets one person register, whatever the settings say, with the role that is given here. It is shown only once; a
-/// retry with the same `Idempotency-Key` shows it again. Sending it is up to you.
+/// retry with the same `Idempotency-Key` shows it again. It is emailed only with `send_email`.
 #[utoipa::path(post, path = "/api/v1/admin/invites", tag = "admin", request_body = NewInviteBody, responses(
     (status = 201, description = "The invitation with its token", body = MadeInviteBody),
-    (status = 409, description = "`full`: the limit is reached"),
+    (status = 409, description = "`full`: the limit is reached; `mail_off`: the cluster sends no email"),
 ))]
 pub(crate) async fn create_invite(
     State(app): State<Arc<App>>,

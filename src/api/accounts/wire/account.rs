@@ -88,6 +88,23 @@ pub struct Profile {
     pub bookable_by_others: Option<bool>,
 }
 
+/// A new address for the caller's account.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewEmail {
+    /// The address that gets the link.
+    #[schema(example = "new@example.com", max_length = 254)]
+    pub email: String,
+}
+
+impl NewEmail {
+    pub fn parse(&self) -> Result<mesto_booking::text::Email, Failure> {
+        let mut fields = Fields::new();
+        let email = fields.text("/email", &self.email);
+        fields.finish(email)
+    }
+}
+
 /// A change of password.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -134,6 +151,12 @@ pub struct UserBody {
     pub email: Option<String>,
     /// The user's display name.
     pub display_name: Option<String>,
+    /// The user's phone number; absent without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub phone: Option<String>,
+    /// The staff note; absent without one, and outside `/admin`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
     /// The user's role.
     pub role: RoleBody,
     /// The id of the space whose front desk it is, with the role `front_desk`.
@@ -175,6 +198,9 @@ pub struct SessionBody {
 pub struct ExportBody {
     /// The account.
     pub user: UserBody,
+    /// A new address that is not confirmed yet; absent without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub requested_email: Option<String>,
     /// When the address was verified.
     pub email_verified_at: Option<String>,
     /// Open sessions.
@@ -336,6 +362,15 @@ pub(crate) fn show_role(role: Role) -> (RoleBody, Option<String>) {
 }
 
 impl UserBody {
+    /// The account with its staff note.
+    #[must_use]
+    pub fn for_staff(user: &User) -> Self {
+        Self {
+            note: user.note.0.as_ref().map(ToString::to_string),
+            ..Self::show(user)
+        }
+    }
+
     #[must_use]
     pub fn show(user: &User) -> Self {
         let status = match user.status {
@@ -348,6 +383,8 @@ impl UserBody {
             id: user.id.to_string(),
             email: user.email.as_ref().map(ToString::to_string),
             display_name: user.display_name.as_ref().map(ToString::to_string),
+            phone: user.phone.0.as_ref().map(ToString::to_string),
+            note: None,
             role,
             space,
             plan: user.plan.0.map(|plan| plan.to_string()),
@@ -379,6 +416,7 @@ impl ExportBody {
     pub fn show(export: &Export) -> Self {
         Self {
             user: UserBody::show(&export.user),
+            requested_email: export.requested_email.as_ref().map(ToString::to_string),
             email_verified_at: export.user.email_verified_at.map(show_utc),
             sessions: export
                 .sessions

@@ -1,7 +1,7 @@
 //! Request bodies and filters of the administrators' user list.
 
-use mesto_booking::accounts::account::{RoleKind, UserStatus};
-use mesto_service::{Failure, accounts::user_list::UserChange};
+use mesto_booking::accounts::account::{DetailsChange, RoleKind, UserStatus};
+use mesto_service::{Failure, accounts::user_list::UserChange, text::Typed};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -9,7 +9,7 @@ use super::account::RoleBody;
 use crate::{spaces::wire::given, wire::Fields};
 
 /// Changes to an account.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct UserChangeRequest {
     /// The role from now on.
@@ -27,13 +27,56 @@ pub struct UserChangeRequest {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, example = "Flex 40")]
     pub plan: Option<Option<String>>,
+    /// With the status `disabled`: also cancels the bookings that have not started, at most 500 a call.
+    #[serde(default)]
+    pub cancel_bookings: Option<bool>,
+    /// The display name; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
+    pub display_name: Option<Option<String>>,
+    /// A new address, which is not verified.
+    #[serde(default)]
+    #[schema(max_length = 254)]
+    pub email: Option<String>,
+    /// The phone number; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 60)]
+    pub phone: Option<Option<String>>,
+    /// A note that only staff see; `null` for none. Line breaks become spaces.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 500)]
+    pub note: Option<Option<String>>,
 }
 
 impl UserChangeRequest {
+    /// Whether it changes nothing.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        let texts = [&self.plan, &self.display_name, &self.phone, &self.note];
+        self.role.is_none()
+            && self.status.is_none()
+            && self.email.is_none()
+            && texts.iter().all(|it| it.is_none())
+    }
+
     pub fn parse(&self, expected_version: Option<u32>) -> Result<UserChange, Failure> {
         let mut fields = Fields::new();
-        if self.role.is_none() && self.status.is_none() && self.plan.is_none() {
-            fields.refuse("", "empty", "name a role, a status or a plan");
+        if self.is_empty() {
+            fields.refuse("", "empty", "name a role, a status, a plan or a detail");
+        }
+        let details = DetailsChange {
+            display_name: nullable(&mut fields, "/display_name", &self.display_name),
+            email: self.email.as_ref().and_then(|it| fields.text("/email", it)),
+            phone: nullable(&mut fields, "/phone", &self.phone),
+            note: nullable(&mut fields, "/note", &self.note),
+            cancel_bookings: self.cancel_bookings == Some(true),
+        };
+        if details.cancel_bookings && self.status.as_deref() != Some("disabled") {
+            fields.refuse(
+                "/cancel_bookings",
+                "not_taken",
+                "it goes with the status disabled",
+            );
         }
         let role = fields.role(self.role, self.space.as_ref());
         let disabled = match self.status.as_deref() {
@@ -50,9 +93,20 @@ impl UserChangeRequest {
             role,
             disabled,
             plan: self.plan.clone(),
+            details,
             expected_version,
         }))
     }
+}
+
+/// A text that may be left out or `null`. An error is noted in `fields`.
+fn nullable<T: Typed>(
+    fields: &mut Fields,
+    pointer: &str,
+    given: &Option<Option<String>>,
+) -> Option<Option<T>> {
+    let typed = given.as_ref()?;
+    Some(typed.as_ref().and_then(|it| fields.text(pointer, it)))
 }
 
 #[must_use]

@@ -342,6 +342,7 @@ impl EmailTokenBody {
             Purpose::PasswordReset => "password_reset",
             Purpose::EmailVerification => "email_verification",
             Purpose::Invitation => "invitation",
+            Purpose::EmailChange => "email_change",
         };
         Self {
             purpose: purpose.to_owned(),

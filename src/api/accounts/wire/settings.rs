@@ -33,6 +33,8 @@ pub struct SettingsBody {
     pub language: LanguageBody,
     /// Whether a common password is refused when one is chosen. It is on in new clusters and off in upgraded ones.
     pub refuse_common_passwords: bool,
+    /// Whether the front desk may search all members and open their accounts; `false` at first.
+    pub front_desk_sees_members: bool,
     /// How many days after a booking the name and address of its guest are erased.
     pub guest_retention_days: u16,
     /// How many days after its end a booking is separated from its user; `null` for never.
@@ -57,6 +59,9 @@ pub struct SettingsPatch {
     /// Whether a common password is refused when one is chosen.
     #[serde(default)]
     pub refuse_common_passwords: Option<bool>,
+    /// Whether the front desk may search all members and open their accounts.
+    #[serde(default)]
+    pub front_desk_sees_members: Option<bool>,
     /// How many days after a booking the name and address of its guest are erased.
     #[serde(default)]
     #[schema(minimum = 1, maximum = 365)]
@@ -110,6 +115,9 @@ pub struct NewInviteBody {
     #[serde(default)]
     #[schema(minimum = 1, maximum = 90)]
     pub expires_in_days: Option<u16>,
+    /// Whether the link is emailed to `email`; `false` if left out.
+    #[serde(default)]
+    pub send_email: bool,
 }
 
 /// An invitation without its token.
@@ -162,6 +170,7 @@ impl SettingsBody {
             verify_email: settings.verify_email,
             language: LanguageBody(settings.language),
             refuse_common_passwords: settings.refuses_common_passwords(),
+            front_desk_sees_members: settings.front_desk_sees_members.0.is_some(),
             guest_retention_days: settings.guest_retention_days(),
             anonymize_after_days: settings.anonymize_after_days.0,
             version: settings.version,
@@ -181,6 +190,7 @@ impl SettingsPatch {
             verify_email: self.verify_email,
             language: self.language.map(|body| body.0),
             refuse_common_passwords: self.refuse_common_passwords,
+            front_desk_sees_members: self.front_desk_sees_members,
             retention: RetentionChange {
                 guest_retention_days: self.guest_retention_days,
                 anonymize_after_days: self.anonymize_after_days,
@@ -232,8 +242,21 @@ impl NewInviteBody {
             INVITE_DAYS_DEFAULT,
             MAX_INVITE_TTL_MS / DAY_MS,
         );
+        let send_email = self.send_email;
+        if send_email && self.email.is_none() {
+            fields.refuse(
+                "/email",
+                "missing_field",
+                "name the address that gets the email",
+            );
+        }
         let invite = email.zip(days).zip(role);
-        fields.finish(invite.map(|((email, days), role)| NewInvite { email, role, days }))
+        fields.finish(invite.map(|((email, days), role)| NewInvite {
+            email,
+            role,
+            days,
+            send_email,
+        }))
     }
 }
 
