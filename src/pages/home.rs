@@ -69,7 +69,7 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
         }
         Err(_) => anonymous_main(&ctx, &days, erased),
     };
-    let page = Page::new(locale.t("start-title"), NavItem::Elsewhere, main);
+    let page = Page::new(locale.t("start-title"), NavItem::Home, main);
     Ok(page
         .at_index(spaces.indexed.index, spaces.stale)
         .wide()
@@ -159,6 +159,7 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
     let shown = active.iter().enumerate();
     let shown = shown.filter(|(number, placed)| *number < NEXT || needs_attention(placed));
     let membership = crate::memberships::summary(ctx, None).await?;
+    let own_desk = crate::memberships::own_desk(ctx).await?;
     Ok(html! {
         h1 { (locale.t_with("hello", &[("name", member.name.clone().into())])) }
         (membership)
@@ -167,8 +168,10 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
             (empty::no_desks(ctx, day.space.details.slug.as_str()))
         } @else { div.start {
             section.next {
-                h2 { (locale.t(if active.is_empty() { "nothing-next" } else { "next" })) }
-                @if active.is_empty() { p { (locale.t("nothing-next-why")) } }
+                @if let Some(own) = own_desk.filter(|_| active.is_empty()) { h2 { (own) } } @else {
+                    h2 { (locale.t(if active.is_empty() { "nothing-next" } else { "next" })) }
+                    @if active.is_empty() { p { (locale.t("nothing-next-why")) } }
+                }
                 ol.bookings { @for (_, placed) in shown { (bookings::row(ctx, placed, now)) } }
                 @if active.len() > NEXT { p { a href="/bookings" { (locale.t_with("all-upcoming", &[("count", active.len().into())])) } } }
             }
@@ -253,6 +256,7 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
                     } }
                 }
             }
+            @if all > 0 { (crate::spaces::any_desk::button(ctx, &day.space, Some(&DayParams::at(chosen, &day.space.details.time_zone).link("")))) }
             (shortcuts)
             p { a.button href=(links::with_query(&path, [])) { (icon("plan")) (locale.t("to-plan")) } }
         }

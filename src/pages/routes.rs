@@ -55,8 +55,10 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         )
         .route("/spaces/{space}/events", get(spaces::events::follow))
         .route("/spaces/{space}/people", get(spaces::people::show))
+        .route("/people.json", get(shared::picker::suggestions))
         .route("/spaces/{space}/near", get(spaces::people::near))
         .route("/spaces/{space}/book", get(bookings::confirm))
+        .route("/spaces/{space}/any-desk", post(spaces::any_desk::book))
         .route(
             "/spaces/{space}/guest",
             get(bookings::guests::form).post(bookings::guests::create),
@@ -115,6 +117,7 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
             "/profile/sign-out-everywhere",
             post(accounts::profile::sign_out_everywhere),
         )
+        .route("/profile/email", post(accounts::email_change::request))
         .route("/profile/privacy", post(accounts::privacy::save))
         .route("/profile/letters", post(accounts::notifications::save))
         .route("/profile/calendar", post(accounts::profile::open_calendar))

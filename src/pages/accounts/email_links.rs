@@ -16,6 +16,11 @@ use mesto_service::{
 };
 
 use super::sso;
+use mesto_api::extract::ClientName;
+use mesto_booking::{accounts::account::User, text::DisplayName};
+use mesto_service::accounts::sign_in::SignInRequest;
+
+use super::{sign_in::opened_session, welcome};
 use crate::{
     PageResult,
     shared::{
@@ -43,7 +48,12 @@ pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -
     let token = token_of(query.as_deref());
     let main = match &token {
         None => forgotten(&ctx, "", None),
-        Some(token) => new_password(&ctx, token, None),
+        Some(token) => new_password(
+            &ctx,
+            token,
+            (ctx.service().invitee(token).await?.as_ref(), false),
+            None,
+        ),
     };
     Ok(shown(&ctx, main, None))
 }
@@ -52,10 +62,12 @@ pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -
 pub(crate) async fn password(
     ctx: PageContext,
     ClientAddress(address): ClientAddress,
+    ClientName(label): ClientName,
     form: Form,
 ) -> PageResult {
     let key = form.write().key;
     if let Some(token) = form.optional("token") {
+        let invitee = ctx.service().invitee(&token).await?;
         let body = PasswordResetBody {
             token: token.clone(),
             password: form.text("password"),
@@ -67,11 +79,34 @@ pub(crate) async fn password(
                     let service = ctx.service();
                     service.reset_password(context, address, key.as_ref(), &token, password)
                 };
-                write(call).await.0
+                let set = write(call).await.0;
+                if let (Ok(_), Some(email)) =
+                    (&set, invitee.as_ref().and_then(|it| it.email.clone()))
+                {
+                    let wanted = SignInRequest {
+                        email,
+                        password,
+                        code: None,
+                        label,
+                    };
+                    let call = || {
+                        ctx.service()
+                            .sign_in(&ctx.context, key.as_ref(), address, wanted.clone())
+                    };
+                    // If this fails, the password is set all the same, and the page below leads to the sign-in.
+                    if let Ok(session) = write(call).await.0 {
+                        welcome::store_choices(&ctx, &session.value, &form).await;
+                        return Ok(opened_session(&ctx, &session.value, "/"));
+                    }
+                }
+                set
             }
             Err(failure) => Err(failure),
         };
-        let again = |ctx: &PageContext, problem: &Problem| new_password(ctx, &token, Some(problem));
+        let answers = (invitee.as_ref(), form.optional("show_on_plan").is_some());
+        let again = |ctx: &PageContext, problem: &Problem| {
+            new_password(ctx, &token, answers, Some(problem))
+        };
         return result_page(&ctx, set, "password-reset-done", again);
     }
     let email = form.text("email");
@@ -133,7 +168,10 @@ fn result_page(
     let problem = match outcome {
         Ok(_) => {
             let main = html! {
-                @if done.ends_with("-sent") { (crate::admin::mail::not_set_up(ctx)) }
+                @if done.ends_with("-sent") && !ctx.service().has_mail_server() {
+                    (crate::admin::mail::not_set_up(ctx))
+                    p.alert { (ctx.locale.t("email-not-sent")) }
+                }
                 (success_message(ctx, done))
             };
             return Ok(shown(ctx, main, None));
@@ -146,6 +184,8 @@ fn result_page(
             | Code::TokenInvalid
             | Code::TooManyAttempts
             | Code::EmailAlreadyVerified
+            | Code::EmailTaken
+            | Code::EmailDomainRefused
     );
     if is_about_the_form {
         Ok(shown(ctx, again(ctx, &problem), Some(&problem)))
@@ -200,7 +240,13 @@ fn forgotten(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Marku
     }
 }
 
-fn new_password(ctx: &PageContext, token: &str, problem: Option<&Problem>) -> Markup {
+/// An invited member is greeted, and asked about their name; `is_shown` is their answer so far.
+fn new_password(
+    ctx: &PageContext,
+    token: &str,
+    (invitee, is_shown): (Option<&User>, bool),
+    problem: Option<&Problem>,
+) -> Markup {
     let locale = &ctx.locale;
     let hint = locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
     let input = Input {
@@ -214,13 +260,21 @@ fn new_password(ctx: &PageContext, token: &str, problem: Option<&Problem>) -> Ma
     };
     html! {
         section.narrow {
-            h1 { (locale.t("password-new")) }
+            @if let Some(user) = invitee {
+                h1.user-text { (welcome::greeting(ctx, user.display_name.as_ref().map(DisplayName::as_str))) }
+                p { (locale.t("welcome-why")) }
+            } @else { h1 { (locale.t("password-new")) } }
             (alert(ctx, problem))
             form.stack method="post" action=(PASSWORD_RESET_PATH) {
                 (ctx.hidden_fields())
                 input type="hidden" name="token" value=(token);
+                @if let Some(email) = invitee.and_then(|user| user.email.as_ref()) {
+                    // A password manager stores the password under this name.
+                    label.field { span { (locale.t("email")) } input type="text" autocomplete="username" readonly value=(email); }
+                }
                 (input.show(ctx, problem))
-                button.main { (locale.t("save")) }
+                @if invitee.is_some() { (welcome::question(ctx, is_shown)) }
+                button.main { (locale.t(if invitee.is_some() { "welcome-start" } else { "save" })) }
             }
             p { a href=(PASSWORD_RESET_PATH) { (locale.t("letter-again")) } }
         }

@@ -1,5 +1,6 @@
 //! Account pages: sign-in, profile, security and notifications.
 
+pub(crate) mod email_change;
 pub(crate) mod email_links;
 pub(crate) mod notifications;
 pub(crate) mod privacy;
@@ -7,3 +8,4 @@ pub(crate) mod profile;
 pub(crate) mod security;
 pub(crate) mod sign_in;
 pub(crate) mod sso;
+mod welcome;

@@ -122,6 +122,7 @@ fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> 
                 (input.show(ctx, problem))
                 button { (locale.t("save")) }
             }
+            details #change-email { summary { (locale.t("email-change")) } (super::email_change::form(ctx, "", None)) }
         }
     }
 }

@@ -21,6 +21,7 @@ use mesto_service::{
 };
 
 use super::sso;
+use super::welcome;
 use crate::{
     PageResult,
     shared::{
@@ -142,7 +143,7 @@ pub(crate) async fn sign_in(
     }
 }
 
-fn opened_session(
+pub(super) fn opened_session(
     ctx: &PageContext,
     session: &SignedIn,
     next: &str,
@@ -192,13 +193,13 @@ pub(crate) async fn register_form(ctx: PageContext, RawQuery(query): RawQuery) -
         found.map(|(_, value)| value).unwrap_or_default()
     };
     let (email, invite) = (parameter("email"), parameter("invite"));
-    register_page(&ctx, &next, (&email, "", &invite), None).await
+    register_page(&ctx, &next, (&email, "", &invite, false), None).await
 }
 
 async fn register_page(
     ctx: &PageContext,
     next: &str,
-    (email, name, invite): (&str, &str, &str),
+    (email, name, invite, is_shown): (&str, &str, &str, bool),
     problem: Option<&Problem>,
 ) -> PageResult {
     let methods = sso::methods(ctx).await?;
@@ -226,7 +227,7 @@ async fn register_page(
     };
     let main = html! {
         section.narrow {
-            h1 { (locale.t("register")) }
+            h1.user-text { @if invite.is_empty() { (locale.t("register")) } @else { (welcome::greeting(ctx, None)) } }
             (alert(ctx, problem))
             (sso::buttons(ctx, &methods, next))
             form.stack method="post" action="/register" data-send {
@@ -235,6 +236,7 @@ async fn register_page(
                 (input("email", "email", "email", "email", email).show(ctx, problem))
                 (name.show(ctx, problem))
                 (password.show(ctx, problem))
+                (welcome::question(ctx, is_shown))
                 details open[!invite.is_empty() || problem.is_some_and(|problem| wants_invitation(problem.code()))] {
                     summary { (locale.t("invite-have")) }
                     (Input { required: false, ..input("invite", "invite", "text", "off", invite) }.show(ctx, problem))
@@ -282,12 +284,18 @@ pub(crate) async fn register(
             let service = ctx.service();
             let call = || service.sign_in(context, key.as_ref(), address, wanted.clone());
             let session = write(call).await.0.map_err(Failure::after)?;
+            welcome::store_choices(&ctx, &session.value, &form).await;
             Ok(opened_session(&ctx, &session.value, next))
         }
         Err(failure) => {
             let problem = Problem::from(failure);
             if is_about_the_form(problem.code()) {
-                let typed = (&*email, &*name, &*invite);
+                let typed = (
+                    &*email,
+                    &*name,
+                    &*invite,
+                    form.optional("show_on_plan").is_some(),
+                );
                 register_page(&ctx, next, typed, Some(&problem)).await
             } else {
                 Err(problem.into())

@@ -2,14 +2,15 @@
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
-use mesto_api::{bookings::wire::booking::parse_status, extract::address_in_query, wire::Cursor};
+use mesto_api::{bookings::wire::booking::parse_status, wire::Cursor};
 use mesto_booking::{
     Instant,
-    accounts::account::{Role, User},
+    accounts::account::Role,
     bookings::booking::BookingStatus,
+    ids::{DeskId, HallId, SpaceId},
     query::StartCursor,
     spaces::{calendar::LocalDate, layout::Space},
-    text::{DisplayName, TimeZoneName},
+    text::TimeZoneName,
 };
 use mesto_service::{
     Failure,
@@ -20,16 +21,22 @@ use mesto_service::{
 
 use super::{
     cancel,
-    context::StaffContext,
+    context::{AdminContext, StaffContext},
     imports,
     inputs::choice,
     layout::{Section, page, success_banner},
+    people,
 };
 use crate::{
     PageResult,
-    bookings::{title::guest_name, whose},
+    bookings::title::guest_name,
     shared::{
-        calls::read, context::PageContext, dates, empty, ignored_parameters::IgnoredParams, links,
+        calls::read,
+        context::PageContext,
+        dates, empty,
+        ignored_parameters::IgnoredParams,
+        links,
+        picker::{self, Picker},
     },
 };
 
@@ -56,7 +63,7 @@ impl ListParams {
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
             match &*name {
                 "space" => params.space = value.into_owned(),
-                "user" => params.user = address_in_query(value.trim()),
+                "user" => params.user = picker::in_query(&value),
                 "status" => {
                     let known = parse_status(&value).map(|_| value.to_string());
                     let known = params.ignored.known("state", &value, known);
@@ -161,7 +168,10 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
         params.status = "active".to_owned();
     }
     let zone = zone_of(spaces, &params.space);
-    let wanted = params.booking_list(&zone);
+    let mut wanted = params.booking_list(&zone);
+    if let Some(user) = &mut wanted.user {
+        *user = picker::resolve_filter(ctx, user).await?;
+    }
     let found = read(|consistency| service.list_bookings(staff, consistency, &wanted)).await;
     let (listed, next, index, stale, nobody) = match found {
         Ok(read) => {
@@ -197,7 +207,7 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
         @if spaces.is_empty() { (empty::no_spaces(ctx)) }
         @else if listed.is_empty() { p.lead { (locale.t(if nobody { "user-unknown" } else { "empty-bookings" })) } }
         @else {
-            div.scroll { table.list {
+            div.scroll { table.list.dense {
                 thead { tr { th scope="col" { (locale.t("desk")) } @if several.is_some() { th scope="col" { (locale.t("space")) } } th scope="col" { (locale.t("when")) } th scope="col" { (locale.t("who")) } th scope="col" { (locale.t("state")) } th scope="col" { (locale.t("action")) } } }
                 tbody { @for listed in &listed { (row(ctx, listed, now, several)) } }
             } }
@@ -240,7 +250,7 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
     html! {
         form.filter method="get" action="/admin/bookings" {
             (choice("space", &locale.t("space"), std::iter::once(any()).chain(places), &params.space))
-            label.field { span { (locale.t("who-email")) } input type="search" name="user" value=(params.user) autocomplete="off"; }
+            (Picker { name: "user", label: locale.t("who"), value: &params.user, required: false }.show(ctx, None))
             (choice("status", &locale.t("state"), std::iter::once(any()).chain(states), &params.status))
             label.field { span { (locale.t("from-day")) } input type="date" name="from" value=[params.from]; }
             label.field { span { (locale.t("to-day")) } input type="date" name="to" value=[params.to]; }
@@ -254,36 +264,69 @@ fn filters(ctx: &PageContext, params: &ListParams, spaces: &[Space]) -> Markup {
 /// Renders the booking's user, or its guest and host, and its title.
 pub(super) fn who(ctx: &PageContext, listed: &Listed) -> Markup {
     let (details, user) = (&listed.shown.details, listed.user.as_ref());
-    let host = user.and_then(name_of).unwrap_or("–").to_owned();
     html! {
         div.user-text {
             @if let Some(name) = guest_name(ctx, details) {
-                (name) br;
-                span.fine { (ctx.locale.t_with("guest-of", &[("host", host.into())])) }
-                @if let Some(email) = details.guest.as_ref().and_then(|guest| guest.person.email.as_ref()) { br; span.fine { (email) } }
-            } @else { (whose(user)) }
-            @if let Some(title) = &details.title { br; em { (title) } }
+                (name) " "
+                span.fine { @match user {
+                    Some(host) => (ctx.locale.t_with("guest-of", &[("host", people::name(ctx, host).into())])),
+                    None => (ctx.locale.t("walk-in")),
+                } }
+                @if let Some(email) = details.guest.as_ref().and_then(|guest| guest.person.email.as_ref()) { " " span.fine.email { (email) } }
+            } @else if let Some(user) = user {
+                (people::link(ctx, user))
+                @if let (Some(_), Some(email)) = (&user.display_name, &user.email) { " " span.fine.email { (email) } }
+            } @else { "–" }
+            @if let Some(title) = &details.title { " " em { (title) } }
         }
     }
 }
 
-/// A user's name, or else their address.
-fn name_of(user: &User) -> Option<&str> {
-    let name = user.display_name.as_ref().map(DisplayName::as_str);
-    name.or_else(|| Some(user.email.as_ref()?.as_str()))
-}
-
 /// The name of the person who has the desk.
 pub(super) fn occupant_name(ctx: &PageContext, listed: &Listed) -> String {
-    let own = || {
-        listed
-            .user
-            .as_ref()
-            .and_then(name_of)
-            .unwrap_or("–")
-            .to_owned()
+    let own = listed.user.as_ref().map(|user| people::name(ctx, user));
+    guest_name(ctx, &listed.shown.details)
+        .or(own)
+        .unwrap_or_else(|| "–".to_owned())
+}
+
+/// The next bookings in a space, or in one of its halls or at one desk.
+pub(super) async fn ahead(
+    admin_ctx: &AdminContext,
+    space: SpaceId,
+    hall: Option<HallId>,
+    desk: Option<DeskId>,
+) -> Result<Vec<Listed>, Failure> {
+    let wanted = BookingList {
+        space: Some(space.to_string()),
+        hall,
+        desk,
+        user: None,
+        status: Some(BookingStatus::Active),
+        from: None,
+        to: None,
+        order: Order::Start(None),
+        limit: PAGE,
     };
-    guest_name(ctx, &listed.shown.details).unwrap_or_else(own)
+    let (service, staff) = (admin_ctx.ctx.service(), admin_ctx.admin.into());
+    Ok(
+        read(|consistency| service.list_bookings(&staff, consistency, &wanted))
+            .await?
+            .indexed
+            .value
+            .0,
+    )
+}
+
+/// "Kate Kim, A-12, Tomorrow, 09:00–17:00".
+pub(super) fn in_words(ctx: &PageContext, listed: &Listed) -> String {
+    let details = &listed.shown.details;
+    let when = ctx.interval(details.booking.interval, &details.time_zone);
+    format!(
+        "{}, {}, {when}",
+        occupant_name(ctx, listed),
+        details.desk_label
+    )
 }
 
 fn row(ctx: &PageContext, listed: &Listed, now: Instant, spaces: Option<&[Space]>) -> Markup {

@@ -12,6 +12,7 @@ use super::{
     form_problem,
     inputs::{FormField, error_summary},
     layout::{Section, page},
+    undo::{self, Action},
 };
 use crate::{
     PageResult,
@@ -19,7 +20,6 @@ use crate::{
         calls::{read, write},
         context::PageContext,
         form::Form,
-        layout::redirect,
         links,
     },
     spaces::booking_id,
@@ -120,10 +120,13 @@ pub(crate) async fn submit(
     };
     let back = form.text("back");
     match cancelled.await {
-        Ok(_) => Ok(redirect(
-            &and_done(return_page(&back), "cancelled"),
-            Vec::new(),
-        )),
+        Ok(cancelled) => Ok(
+            undo::notice(&staff_ctx, Action::Cancel, cancelled.value)?.at(
+                ctx,
+                return_page(&back),
+                "",
+            ),
+        ),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             question(&staff_ctx, &id, &back, Some((&form, &problem))).await
@@ -134,20 +137,16 @@ pub(crate) async fn submit(
 /// `back`, if it is a page that shows bookings.
 pub(super) fn return_page(back: &str) -> &str {
     let shows_bookings = |path: &&str| {
-        ["/admin/bookings", "/admin/today", "/bookings/"]
-            .iter()
-            .any(|it| path.starts_with(it))
+        [
+            "/admin/bookings",
+            "/admin/today",
+            "/admin/users/",
+            "/bookings/",
+        ]
+        .iter()
+        .any(|it| path.starts_with(it))
     };
     links::own(back)
         .filter(shows_bookings)
         .unwrap_or("/admin/bookings")
-}
-
-/// The same URL, with the success banner for `word`.
-pub(super) fn and_done(here: &str, word: &str) -> String {
-    let (path, query) = here.split_once('?').unwrap_or((here, ""));
-    let pairs = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name != "done");
-    let mut to = form_urlencoded::Serializer::new(String::new());
-    to.extend_pairs(pairs).append_pair("done", word);
-    format!("{path}?{}", to.finish())
 }

@@ -74,3 +74,10 @@ impl FromRequestParts<Arc<App>> for AdminContext {
         })
     }
 }
+
+impl From<AdminContext> for StaffContext {
+    fn from(AdminContext { ctx, caller, admin }: AdminContext) -> Self {
+        let staff = admin.into();
+        Self { ctx, caller, staff }
+    }
+}

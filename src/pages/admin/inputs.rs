@@ -114,11 +114,16 @@ fn field_label(locale: &Locale, pointer: &str) -> Option<String> {
             let id = format!("rule-{}", rest.replace(['_', '/'], "-"));
             return i18n::translate_if_known(locale.language, &id);
         }
-        "user" | "assigned_to" => "who-email",
+        "user" | "assigned_to" => "who",
         "hours_per_month" => "membership-hours",
         "spaces" => "membership-spaces",
         "zones" => "membership-zones",
         "email" => "email",
+        "display_name" => "name",
+        "phone" => "phone",
+        "note" => "person-note",
+        "host" => "walk-in-host",
+        "date" => "date",
         "desk" | "desks" => "desk",
         "label" => "editor-label",
         "desk_count" => "setup-hall-desks",

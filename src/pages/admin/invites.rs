@@ -23,7 +23,7 @@ use super::{
     form_problem,
     inputs::{FormField, choice, error_summary, number, require_valid},
     layout::{Section, page, success_banner},
-    users::role,
+    people::role,
     write_and_redirect,
 };
 use crate::{
@@ -43,6 +43,7 @@ const PAGE: usize = 50;
 #[derive(Default)]
 struct FormResult<'a> {
     token: Option<&'a Secret>,
+    emailed_to: Option<&'a mesto_booking::text::Email>,
     sent: Option<(&'a Form, &'a Problem)>,
 }
 
@@ -67,9 +68,11 @@ async fn listed(
     let (locale, shown) = (&ctx.locale, &invites.indexed.value);
     let main = html! {
         (success_banner(ctx, query))
-        div.page-head { h1 { (locale.t("invites")) } a.button.small href="/admin/users" { (locale.t("admin-users")) } }
+        div.page-head { h1 { (locale.t("invites")) } }
+        (super::mail::not_set_up(ctx))
         @if let Some(token) = result.token {
             div.banner.done role="status" {
+                @if let Some(to) = result.emailed_to.filter(|_| service.has_mail_server()) { p { strong { (locale.t_with("invite-emailed", &[("email", to.to_string().into())])) } } }
                 label.field { span { (locale.t("invite-new")) } input type="text" readonly value=(token.reveal()); }
                 p { (locale.t("invite-once")) }
             }
@@ -90,7 +93,7 @@ async fn listed(
         }
     };
     let status = result.sent.map(|(_, problem)| problem.code().status());
-    Ok(page(ctx, Section::Users, locale.t("invites"), &main)
+    Ok(page(ctx, Section::Invites, locale.t("invites"), &main)
         .once(result.token.is_some())
         .at_index(invites.indexed.index, invites.stale)
         .status(status.unwrap_or_default())
@@ -162,7 +165,7 @@ fn new_form(ctx: &PageContext, spaces: &[Space], sent: Option<(&Form, &Problem)>
 pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
     let made = async {
-        let wanted = request_of(&form)?.parse()?;
+        let wanted = request_of(&form, ctx.service().sends_email())?.parse()?;
         let keyed = form.write();
         let service = ctx.service();
         let call = || service.create_invite(admin, &keyed, wanted.clone());
@@ -172,6 +175,7 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         Ok(indexed) => {
             let result = FormResult {
                 token: Some(&indexed.value.1),
+                emailed_to: indexed.value.0.email.as_ref(),
                 sent: None,
             };
             listed(&admin_ctx, None, &result).await
@@ -179,15 +183,15 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             let result = FormResult {
-                token: None,
                 sent: Some((&form, &problem)),
+                ..FormResult::default()
             };
             listed(&admin_ctx, None, &result).await
         }
     }
 }
 
-fn request_of(form: &Form) -> Result<NewInviteBody, Failure> {
+fn request_of(form: &Form, can_send: bool) -> Result<NewInviteBody, Failure> {
     let mut wrong = Vec::new();
     let most = u16::try_from(MAX_INVITE_TTL_MS / DAY_MS).expect("a few months");
     let days = number(form, "expires_in_days", 1..=most, &mut wrong);
@@ -203,6 +207,7 @@ fn request_of(form: &Form) -> Result<NewInviteBody, Failure> {
         role: Some(role),
         space,
         expires_in_days: days,
+        send_email: can_send && form.optional("email").is_some(),
     })
 }
 

@@ -1,7 +1,7 @@
-//! The layout of the admin pages: the section tabs and the success banner.
+//! The layout of the admin pages: the menu, the search for members and the success banner.
 
 use maud::{Markup, html};
-use mesto_booking::accounts::account::Role;
+use mesto_booking::{accounts::account::Role, ids::SpaceId, spaces::layout::Space};
 
 use crate::shared::{
     context::PageContext,
@@ -11,104 +11,139 @@ use crate::shared::{
 /// A part of these pages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Section {
-    Spaces,
+    Overview,
     Today,
     Bookings,
     Users,
+    Invites,
+    Statistics,
+    Usage,
+    Audit,
+    Spaces,
     Plans,
     Imports,
-    Emails,
-    Webhooks,
-    Sso,
-    Audit,
-    Cluster,
-    Settings,
     Branding,
+    Settings,
+    Emails,
+    Sso,
+    Webhooks,
+    Cluster,
 }
 
-impl Section {
-    const ALL: [Self; 13] = [
-        Self::Spaces,
-        Self::Today,
-        Self::Bookings,
-        Self::Users,
-        Self::Plans,
-        Self::Imports,
-        Self::Emails,
-        Self::Webhooks,
-        Self::Sso,
-        Self::Audit,
-        Self::Cluster,
-        Self::Settings,
-        Self::Branding,
-    ];
+/// An entry of the menu: its section, path and message.
+type MenuItem = (Section, &'static str, &'static str);
 
-    /// Returns the sections that have content for this role.
-    pub(super) const fn of(role: Role) -> &'static [Self] {
-        match role {
-            Role::Admin => &Self::ALL,
-            Role::FrontDesk(_) => &[Self::Today, Self::Bookings],
-            Role::Member => &[],
-        }
-    }
+/// The groups of the menu, each with the message of its heading.
+const MENU: [(&str, &[MenuItem]); 4] = [
+    (
+        "menu-daily",
+        &[
+            (Section::Overview, "/admin", "overview"),
+            (Section::Today, "/admin/today", "admin-today"),
+            (Section::Bookings, "/admin/bookings", "admin-bookings"),
+            (Section::Users, "/admin/users", "admin-users"),
+            (Section::Invites, "/admin/invites", "invites"),
+        ],
+    ),
+    (
+        "menu-reports",
+        &[
+            (Section::Statistics, "/admin/statistics", "statistics"),
+            (Section::Usage, "/admin/usage", "usage"),
+            (Section::Audit, "/admin/audit", "admin-audit"),
+        ],
+    ),
+    (
+        "menu-space",
+        &[
+            (Section::Spaces, "/admin/spaces", "admin-spaces"),
+            (Section::Plans, "/admin/plans", "admin-plans"),
+            (Section::Imports, "/admin/imports", "imports"),
+            (Section::Branding, "/admin/branding", "branding"),
+        ],
+    ),
+    (
+        "menu-system",
+        &[
+            (Section::Settings, "/admin/settings", "admin-settings"),
+            (Section::Emails, "/admin/letters", "letters"),
+            (Section::Sso, "/admin/identity-providers", "sso"),
+            (Section::Webhooks, "/admin/webhooks", "webhooks"),
+            (Section::Cluster, "/admin/cluster", "admin-cluster"),
+        ],
+    ),
+];
 
-    pub(super) const fn path(self) -> &'static str {
-        match self {
-            Self::Spaces => "/admin/spaces",
-            Self::Today => "/admin/today",
-            Self::Bookings => "/admin/bookings",
-            Self::Users => "/admin/users",
-            Self::Plans => "/admin/plans",
-            Self::Imports => "/admin/imports",
-            Self::Emails => "/admin/letters",
-            Self::Webhooks => "/admin/webhooks",
-            Self::Sso => "/admin/identity-providers",
-            Self::Settings => "/admin/settings",
-            Self::Branding => "/admin/branding",
-            Self::Audit => "/admin/audit",
-            Self::Cluster => "/admin/cluster",
-        }
-    }
-
-    const fn name(self) -> &'static str {
-        match self {
-            Self::Spaces => "admin-spaces",
-            Self::Today => "admin-today",
-            Self::Bookings => "admin-bookings",
-            Self::Users => "admin-users",
-            Self::Plans => "admin-plans",
-            Self::Imports => "imports",
-            Self::Emails => "letters",
-            Self::Webhooks => "webhooks",
-            Self::Sso => "sso",
-            Self::Settings => "admin-settings",
-            Self::Branding => "branding",
-            Self::Audit => "admin-audit",
-            Self::Cluster => "admin-cluster",
-        }
-    }
+/// Whether the visitor may search all members and open their pages.
+pub(super) fn sees_members(ctx: &PageContext) -> bool {
+    ctx.caller()
+        .is_some_and(|caller| ctx.service().shows_members_to(caller))
 }
 
-/// A page of a section, with the section tabs above it.
+/// A page of a section, beside the menu.
 pub(super) fn page(
     ctx: &PageContext,
     section: Section,
     title: impl Into<String>,
     main: &Markup,
 ) -> Page {
-    let locale = &ctx.locale;
-    let sections = Section::of(ctx.caller().map_or(Role::Member, |caller| caller.role));
-    let main = html! {
-        @if sections.len() > 1 {
-            nav.tabs.sections aria-label=(locale.t("nav-admin")) {
-                @for other in sections {
-                    a href=(other.path()) aria-current=[(*other == section).then_some("page")] { (locale.t(other.name())) }
+    let main = html! { div.manage { (menu(ctx, section)) div.manage-page { (main) } } };
+    Page::new(title, NavItem::Admin, main).wide()
+}
+
+fn menu(ctx: &PageContext, current: Section) -> Markup {
+    let (locale, sees_members) = (&ctx.locale, sees_members(ctx));
+    let is_admin = ctx
+        .caller()
+        .is_some_and(|caller| caller.role == Role::Admin);
+    let is_open = |(section, ..): &&MenuItem| match section {
+        Section::Today | Section::Bookings => true,
+        Section::Users => sees_members,
+        _ => is_admin,
+    };
+    html! {
+        div.manage-menu {
+            @if sees_members {
+                form.picker #find-member method="get" action="/admin/users" role="search" aria-label=(locale.t("people-find")) data-open="/admin/users/" {
+                    label { span.vh { (locale.t("people-find")) }
+                        input type="search" name="q" placeholder=(locale.t("people-find")) autocomplete="off" data-picker=(locale.t("picker-nobody"));
+                    }
+                }
+            }
+            details {
+                summary { (locale.t("menu")) }
+                nav.sections aria-label=(locale.t("nav-admin")) {
+                    @for (heading, items) in MENU.iter().filter(|(_, items)| items.iter().any(|it| is_open(&it))) {
+                        div role="group" aria-labelledby=(heading) {
+                            p.eyebrow id=(heading) { (locale.t(heading)) }
+                            @for (section, path, name) in items.iter().filter(is_open) {
+                                a href=(path) aria-current=[(*section == current).then_some("page")] { (locale.t(name)) }
+                            }
+                        }
+                    }
                 }
             }
         }
-        (main)
-    };
-    Page::new(title, NavItem::Admin, main).wide()
+    }
+}
+
+/// Links to the same page of the other spaces; nothing if there is one space. `path` takes a slug.
+pub(super) fn space_tabs(
+    ctx: &PageContext,
+    spaces: &[Space],
+    current: SpaceId,
+    path: impl Fn(&str) -> String,
+) -> Markup {
+    let in_use: Vec<_> = spaces.iter().filter(|space| !space.is_archived()).collect();
+    html! {
+        @if in_use.len() > 1 {
+            nav.tabs aria-label=(ctx.locale.t("admin-spaces")) {
+                @for space in in_use {
+                    a href=(path(space.details.slug.as_str())) aria-current=[(space.id == current).then_some("true")] { (space.details.name) }
+                }
+            }
+        }
+    }
 }
 
 /// The success banner that the `success_banner` query parameter names; nothing for an unknown value.
@@ -121,13 +156,6 @@ pub(super) fn success_banner(ctx: &PageContext, query: Option<&str>) -> Markup {
         "cancelled",
         "removed",
         "blocked",
-        "booked",
-        "arrived",
-        "role",
-        "role-unverified",
-        "barred",
-        "admitted",
-        "factor",
         "handed",
         "retried",
         "dropped",

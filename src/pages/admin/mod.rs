@@ -23,6 +23,8 @@ mod layout;
 pub(crate) mod mail;
 mod memberships;
 mod outbox;
+mod overview;
+mod people;
 mod removal;
 pub(crate) mod routes;
 mod settings;
@@ -31,7 +33,7 @@ mod spaces;
 mod sso;
 mod statistics;
 mod today;
-mod users;
+mod undo;
 mod webhooks;
 
 use axum::{body::Body, http::Response, response::IntoResponse};

@@ -44,7 +44,6 @@ pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         @if let Some(outage) = state.status.outage { (outage_banner(ctx, outage)) }
         p { (locale.t("outbox-why")) }
         dl.strip {
-            div { dt { (locale.t("outbox-worked-off")) } dd { (body.worked_off) } }
             div { dt { (locale.t("outbox-waiting")) } dd { (body.waiting) } }
             div { dt { (locale.t("outbox-dead")) } dd { (body.dead) } }
             @if body.pushed_out > 0 { div { dt { (locale.t("outbox-pushed-out")) } dd { (body.pushed_out) } } }

@@ -97,8 +97,18 @@ async fn shown(admin_ctx: &AdminContext, names: &Names, sent: Option<Sent<'_>>) 
     for booking in sent.iter().flat_map(|sent| &sent.bookings) {
         let label = service.desk_label(booking.desk).await?.unwrap_or_default();
         let when = locale.short_interval(booking.interval, &space.details.time_zone);
+        let shown =
+            read(|consistency| service.booking(&admin_ctx.caller, consistency, booking.booking))
+                .await?
+                .indexed
+                .value;
+        let user = service.user_of_booking(&admin_ctx.caller, &shown.details.booking)?;
+        let name = super::bookings::occupant_name(
+            ctx,
+            &mesto_service::bookings::booking_list::Listed { shown, user },
+        );
         lines.push(
-            html! { li { a href={ "/bookings/" (booking.booking) } { (label) ", " (when) } } },
+            html! { li { a href={ "/bookings/" (booking.booking) } { (label) ", " (when) } " · " (name) } },
         );
     }
     let main = html! {

@@ -4,23 +4,20 @@ use std::sync::Arc;
 
 use axum::{
     Router,
-    body::Body,
-    http::Response,
     routing::{get, post, put},
 };
 use mesto_api::App;
 
 use super::{
-    audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster,
-    context::StaffContext, desk_codes, editor, imports, invites, layout::Section, mail,
-    memberships, outbox, removal, settings, setup, spaces, statistics, today, users, webhooks,
+    audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster, desk_codes, editor,
+    imports, invites, mail, memberships, outbox, overview, people, removal, settings, setup,
+    spaces, statistics, today, undo, webhooks,
 };
-use crate::shared::layout::redirect;
 
 /// The route table of these pages.
 pub(crate) fn routes() -> Router<Arc<App>> {
     Router::new()
-        .route("/admin", get(home))
+        .route("/admin", get(overview::show))
         // The setup guide, imports and exports.
         .route("/admin/setup", get(setup::overview))
         .route(
@@ -37,6 +34,10 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         )
         .route("/admin/setup/members", get(setup::members))
         .route("/admin/setup/bookings", get(setup::bookings))
+        .route(
+            "/admin/setup/access",
+            get(setup::access::show).post(setup::access::save),
+        )
         .route("/admin/imports", get(imports::overview))
         .route(
             "/admin/imports/{list}",
@@ -71,7 +72,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         )
         .route(
             "/admin/spaces/{space}/halls/{hall}/zones/{zone}",
-            post(editor::forms::save_zone),
+            get(spaces::zone::show).post(spaces::zone::save),
         )
         .route(
             "/admin/spaces/{space}/blocks",
@@ -103,6 +104,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
             post(removal::restore),
         )
         .route("/admin/spaces/{space}/codes", get(desk_codes::show))
+        .route("/admin/statistics", get(statistics::of_first_space))
         .route("/admin/spaces/{space}/statistics", get(statistics::show))
         .route(
             "/admin/spaces/{space}/statistics.csv",
@@ -115,6 +117,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
             get(cancel::ask).post(cancel::submit),
         )
         .route("/admin/bookings/{id}/arrival", post(today::record_arrival))
+        .route("/admin/bookings/{id}/undo", post(undo::submit))
         .route("/admin/today", get(today::show).post(today::seat_walk_in))
         .route("/admin/today/day.json", get(today::live))
         .route(
@@ -126,15 +129,22 @@ pub(crate) fn routes() -> Router<Arc<App>> {
             get(bulk_cancel::form).post(bulk_cancel::submit),
         )
         // People.
-        .route("/admin/users", get(users::list))
-        .route("/admin/users/{user}", post(users::change))
+        .route(
+            "/admin/users",
+            get(people::directory::show).post(people::bulk::change),
+        )
+        .route(
+            "/admin/users/{user}",
+            get(people::member::show).post(people::changes::change),
+        )
+        .route("/admin/users/{user}/erase", post(people::changes::erase))
         .route(
             "/admin/users/{user}/second-factor",
-            post(users::remove_factor),
+            post(people::changes::remove_factor),
         )
         .route(
             "/admin/users/{user}/invitation",
-            post(users::show_invitation),
+            post(people::changes::show_invitation),
         )
         .route("/admin/invites", get(invites::list).post(invites::create))
         .route("/admin/invites/{id}/remove", post(invites::remove))
@@ -203,9 +213,4 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .route("/admin/cluster/metrics", get(cluster::metrics))
         .route("/admin/cluster/transfer", post(cluster::transfer))
         .route("/admin/cluster/snapshot", post(cluster::snapshot))
-}
-
-async fn home(staff_ctx: StaffContext) -> Response<Body> {
-    let first = Section::of(staff_ctx.caller.role).first();
-    redirect(first.map_or("/", |section| section.path()), Vec::new())
 }

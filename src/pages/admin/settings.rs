@@ -32,7 +32,7 @@ use crate::{
 };
 
 /// The registration policies, with their names in forms and messages.
-const POLICIES: [(&str, PolicyBody); 3] = [
+pub(super) const POLICIES: [(&str, PolicyBody); 3] = [
     ("open", PolicyBody::Open),
     ("invitation", PolicyBody::Invitation),
     ("domains", PolicyBody::Domains),
@@ -125,6 +125,8 @@ fn settings_form(ctx: &PageContext, now: &Settings, sent: Option<(&Form, &Proble
             (draft.shown("verify_email", body.verify_email.then_some("yes")))
             label.check { input type="checkbox" name="refuse_common_passwords" value="yes" checked[refuse]; span { (locale.t("settings-common-passwords")) } }
             (draft.shown("refuse_common_passwords", body.refuse_common_passwords.then_some("yes")))
+            label.check { input type="checkbox" name="front_desk_sees_members" value="yes" checked[draft.ticked("front_desk_sees_members", "yes", body.front_desk_sees_members)]; span { (locale.t("settings-front-desk")) } }
+            (draft.shown("front_desk_sees_members", body.front_desk_sees_members.then_some("yes")))
             (draft.choice("language", &locale.t("settings-language"), languages, language.tag()))
             (days("guest_retention_days", "settings-guest-days", "settings-guest-days-hint", Some(body.guest_retention_days)))
             (days("anonymize_after_days", "settings-anonymize", "settings-anonymize-hint", body.anonymize_after_days))
@@ -156,7 +158,7 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
 }
 
 /// All of it, since the form shows all of it. Domains count with their policy only.
-fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
+pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
     let sent = form.text("policy");
     let policy = POLICIES.iter().find(|(name, _)| *name == sent);
     let registration = policy.map(|(_, policy)| {
@@ -168,9 +170,11 @@ fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
             domains: domains.map(str::to_owned).collect(),
         }
     });
-    // A form from before this setting has neither the box nor its first value, and must not turn it off.
-    let refuse = "refuse_common_passwords";
-    let is_ticked = form.optional(refuse).is_some();
+    // A form from before a setting has neither its box nor its first value, and must not turn it off.
+    let switch = |name| {
+        let is_ticked = form.optional(name).is_some();
+        (is_ticked || form.optional(&first(name)).is_some()).then_some(is_ticked)
+    };
     let mut wrong = Vec::new();
     let mut days = |name, range| {
         let is_in_form = !form.all(name).is_empty();
@@ -182,8 +186,8 @@ fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
     Ok(SettingsPatch {
         guest_retention_days: guest_days.map(|days| days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)),
         anonymize_after_days,
-        refuse_common_passwords: (is_ticked || form.optional(&first(refuse)).is_some())
-            .then_some(is_ticked),
+        refuse_common_passwords: switch("refuse_common_passwords"),
+        front_desk_sees_members: switch("front_desk_sees_members"),
         registration,
         verify_email: Some(form.optional("verify_email").is_some()),
         language: Language::parse(&form.text("language"))

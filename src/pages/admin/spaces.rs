@@ -2,7 +2,9 @@
 
 mod closures;
 pub(super) mod new;
+pub(super) mod rules;
 mod time_zone;
+pub(super) mod zone;
 
 use std::collections::BTreeMap;
 
@@ -10,18 +12,13 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{
     problem::Problem,
-    spaces::wire::{
-        CheckInBody, DayHours, HoursBody, Period, RulesBody, SpaceBody, SpaceChange, VisibilityBody,
-    },
+    spaces::wire::{DayHours, HoursBody, Period, SpaceBody, SpaceChange, VisibilityBody},
 };
 use mesto_booking::{
     ids::SpaceId,
     spaces::{
         calendar::LocalDate,
-        layout::{MAX_DAYS_AHEAD, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES},
-        rules::{
-            MAX_BUFFER_MINUTES, MAX_CHECK_IN_MINUTES, MAX_GUESTS_PER_MEMBER, MAX_NOTICE_MINUTES,
-        },
+        layout::{MAX_SLOT_MINUTES, MIN_SLOT_MINUTES},
     },
     text::Slug,
 };
@@ -36,7 +33,7 @@ use mesto_service::{
 use super::{
     context::AdminContext,
     form_problem, imports,
-    inputs::{DAYS, Draft, FormField, error_summary, first, number, require_valid},
+    inputs::{DAYS, Draft, FormField, error_summary, number, require_valid},
     layout::{Section, page, success_banner},
     removal,
 };
@@ -54,24 +51,6 @@ use crate::{
 const PAGE: usize = 100;
 /// The maximum number of days listed with bookings outside the opening hours or in closures.
 const OUTSIDE_HOURS_DAYS: usize = 10;
-const RUNNING_SLOT: &str = "rules/book_running_slot";
-/// Limits that are always there, and the least that the input takes.
-const LIMITS: [(&str, u32); 5] = [
-    ("days_ahead", 0),
-    ("minimum_notice_minutes", 0),
-    ("cancel_notice_minutes", 0),
-    ("buffer_minutes", 0),
-    ("guests_per_member", 0),
-];
-/// Optional limits. An absent value means no limit.
-const OPTIONAL: [&str; 6] = [
-    "shortest_slots",
-    "longest_slots",
-    "open_bookings_per_user",
-    "hours_per_week",
-    "check_in/opens_minutes_before",
-    "check_in/release_minutes_after",
-];
 
 /// All spaces, and the form of a new one.
 pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
@@ -210,6 +189,7 @@ async fn shown(
             (Draft::new(ctx, sent).version("revision", whole.space.schedule_revision))
             (warning.unwrap_or_else(|| error_summary(ctx, problem)))
             (settings(ctx, &body, sent))
+            (rules::space_fields(ctx, whole, sent))
             button.main { (locale.t("save")) }
         }
         (removal::section(ctx, whole, &archived))
@@ -265,7 +245,7 @@ fn halls(ctx: &PageContext, whole: &WholeSpace) -> Markup {
     html! {
         h2 { (locale.t("halls")) }
         div.cards.spaces {
-            @for (hall, desks) in sorted_by_name(&whole.halls, |(hall, _)| hall.name.as_str()) {
+            @for (hall, desks) in mesto_service::collation::sorted_by_floor(&whole.halls, |(hall, _)| hall.name.as_str()) {
                 a.card.link href={ "/admin/spaces/" (slug) "/halls/" (hall.id) } {
                     h3 { (hall.name) }
                     p { (locale.t_with("hall-counts", &[("desks", desks.len().into())])) }
@@ -305,12 +285,6 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
         ("public", "space-public"),
     ]
     .map(|(value, id)| (value.to_owned(), locale.t(id)));
-    let books_running = body.rules.book_running_slot == Some(true);
-    let rules = serde_json::to_value(&body.rules).unwrap_or_default();
-    let rule = |name: &str| match rules.pointer(&format!("/{name}")) {
-        Some(serde_json::Value::Number(number)) => number.to_string(),
-        _ => String::new(),
-    };
     html! {
         h2 { (locale.t("space-settings")) }
         label.check { input type="checkbox" name="open" value="yes" checked[open]; span { (locale.t("space-takes-bookings")) } }
@@ -331,15 +305,6 @@ fn settings(ctx: &PageContext, body: &SpaceBody, sent: Option<(&Form, &Problem)>
             }
         }
         (line("closures", locale.t("space-closures"), "textarea", closures::show(&body.closures), Some("space-closures-hint")))
-        fieldset { legend { h3 { (locale.t("space-rules")) } }
-            p.hint { (locale.t("space-rules-hint")) }
-            label.check { input type="checkbox" name=(RUNNING_SLOT) value="yes" checked[draft.ticked(RUNNING_SLOT, "yes", books_running)]; span { (locale.t("rule-book-running-slot")) } }
-            (draft.shown(RUNNING_SLOT, books_running.then_some("yes")))
-            div.columns {
-                @for (name, _) in LIMITS { (line(&format!("rules/{name}"), locale.t(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
-                @for name in OPTIONAL { (line(&format!("rules/{name}"), locale.t(&format!("rule-{}", name.replace(['_', '/'], "-"))), "number", rule(name), None)) }
-            }
-        }
     }
 }
 
@@ -350,42 +315,6 @@ fn show_hours(day: Option<&DayHours>) -> String {
         .map(|Period([opens, closes])| format!("{opens}–{closes}"))
         .collect();
     shown.join(", ")
-}
-
-fn rules_of(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
-    const OPENS: &str = "rules/check_in/opens_minutes_before";
-    const RELEASE: &str = "rules/check_in/release_minutes_after";
-    // Clearing the release time turns check-in off. If there never was one, the other field would be lost.
-    let is_blank = |name: &str| form.optional(name).is_none();
-    if !is_blank(OPENS) && is_blank(RELEASE) && is_blank(&first(RELEASE)) {
-        let why = "check-in needs a release time too";
-        wrong.push(FieldError::new(&format!("/{OPENS}"), "needs_release", why));
-    }
-    let mut notice = |name| number(form, name, 0..=MAX_NOTICE_MINUTES, wrong).unwrap_or_default();
-    let minimum_notice_minutes = notice("rules/minimum_notice_minutes");
-    let cancel_notice_minutes = notice("rules/cancel_notice_minutes");
-    let mut limit = |name, range| number(form, name, range, wrong);
-    let opens = limit(OPENS, 0..=MAX_CHECK_IN_MINUTES);
-    RulesBody {
-        minimum_notice_minutes,
-        // An empty field means no limit. Zero would keep everyone from booking the next day.
-        days_ahead: limit("rules/days_ahead", 0..=MAX_DAYS_AHEAD).unwrap_or(MAX_DAYS_AHEAD),
-        longest_slots: limit("rules/longest_slots", 1..=u16::MAX),
-        open_bookings_per_user: limit("rules/open_bookings_per_user", 0..=u16::MAX),
-        hours_per_week: limit("rules/hours_per_week", 0..=u16::MAX),
-        guests_per_member: limit("rules/guests_per_member", 0..=MAX_GUESTS_PER_MEMBER)
-            .unwrap_or_default(),
-        shortest_slots: limit("rules/shortest_slots", 1..=u16::MAX),
-        buffer_minutes: limit("rules/buffer_minutes", 0..=MAX_BUFFER_MINUTES).unwrap_or_default(),
-        cancel_notice_minutes,
-        book_running_slot: Some(form.optional(RUNNING_SLOT).is_some()),
-        check_in: limit(RELEASE, 1..=MAX_CHECK_IN_MINUTES).map(|release_minutes_after| {
-            CheckInBody {
-                opens_minutes_before: opens.unwrap_or(15),
-                release_minutes_after,
-            }
-        }),
-    }
 }
 
 /// The change that a form asks for: all of it, since the form shows all of it.
@@ -399,7 +328,7 @@ fn change_of(form: &Form) -> Result<SpaceChange, Failure> {
             ((*day).to_owned(), hours.unwrap_or_default())
         })
         .collect::<BTreeMap<_, _>>();
-    let rules = rules_of(form, &mut wrong);
+    let rules = rules::of_space(form, &mut wrong);
     let slot_minutes = number(
         form,
         "slot_minutes",

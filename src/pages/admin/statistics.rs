@@ -84,6 +84,19 @@ async fn this_month(admin_ctx: &AdminContext, space: &str) -> Result<Month, Fail
     Ok(Month::of(dates::local_date(now, zone)))
 }
 
+/// The menu's entry: the statistics of the first space.
+pub(crate) async fn of_first_space(admin_ctx: AdminContext) -> PageResult {
+    let spaces = crate::shared::calls::all_spaces(&admin_ctx.ctx)
+        .await?
+        .indexed
+        .value;
+    let first = spaces.iter().find(|space| !space.is_archived());
+    let to = first.map_or("/admin/spaces".to_owned(), |it| {
+        format!("/admin/spaces/{}/statistics", it.details.slug)
+    });
+    Err(crate::PageError::Redirect(to))
+}
+
 pub(crate) async fn show(
     admin_ctx: AdminContext,
     Path(space): Path<String>,
@@ -101,10 +114,14 @@ pub(crate) async fn show(
     let analytics = &read.indexed.value;
     let locale = &ctx.locale;
     let title = locale.t("statistics");
+    let spaces = crate::shared::calls::all_spaces(ctx).await?.indexed.value;
     let details = &analytics.space.details;
     let path = format!("/admin/spaces/{}/statistics", details.slug);
     let main = html! {
-        div.page-head { h1 { (title) " " small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } } } }
+        div.page-head {
+            h1 { (title) " " small { a href={ "/admin/spaces/" (details.slug) } { (details.name) } } }
+            (super::layout::space_tabs(ctx, &spaces, analytics.space.id, |slug| format!("/admin/spaces/{slug}/statistics")))
+        }
         form.filter method="get" action=(path) {
             label.field { span { (locale.t("month-from")) } input type="month" name="from" value=(wanted.from) required pattern="[0-9]{4}-[0-9]{2}"; }
             label.field { span { (locale.t("month-to")) } input type="month" name="to" value=(wanted.to) required pattern="[0-9]{4}-[0-9]{2}"; }
@@ -125,7 +142,7 @@ pub(crate) async fn show(
         (charts(locale, analytics, &path))
         p.hint { (locale.t("statistics-how")) }
     };
-    Ok(page(ctx, Section::Spaces, title, &main)
+    Ok(page(ctx, Section::Statistics, title, &main)
         .at_index(read.indexed.index, read.stale)
         .show(ctx))
 }

@@ -4,6 +4,21 @@ import { say, takeOver, words } from "./send.js";
 
 takeOver();
 
+// The picker is loaded when it is first needed.
+document.addEventListener("focusin", ({ target }) => {
+  if (target.matches("[data-picker]")) import("./picker.js").then(({ enhance }) => enhance(target));
+});
+
+// A form whose choices depend on one of its fields asks for itself again when that is chosen with the pointer. From the keyboard,
+// other values pass on the way, so its Apply button does that.
+let typing = false;
+document.addEventListener("keydown", () => (typing = true));
+document.addEventListener("pointerdown", () => (typing = false));
+document.addEventListener("change", ({ target }) => {
+  const apply = target.closest(".date-bar, [data-applies]")?.querySelector("[name=apply]");
+  if (apply && !typing) target.form.requestSubmit(apply);
+});
+
 // A row of tabs that is wider than a phone shows the one where one is.
 for (const tab of document.querySelectorAll(".tabs [aria-current]")) {
   const { parentElement: row } = tab;

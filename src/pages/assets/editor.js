@@ -299,6 +299,29 @@ function placeDesk(at) {
   return desk;
 }
 
+/**
+ * Continues a new desk as a row or a column, as far as the pointer. It is one step of the history with that desk.
+ * @param {any} first
+ * @param {number} count How many desks the hall has without the rest of the row.
+ * @param {{ x: number, y: number }} to
+ */
+function placeRow(first, count, to) {
+  const { desks } = floor();
+  const end = point(to);
+  const axis = Math.abs(end.x - first.x) >= Math.abs(end.y - first.y) ? "x" : "y";
+  const isUpright = Math.round(first.rotation / 90) % 2 === 1;
+  const { width, height } = sizeOf(first);
+  // Desks behind each other need room for a chair between them.
+  const pitch = onGrid((axis === "x") !== isUpright ? width + 20 : height + 80);
+  const distance = end[axis] - first[axis];
+  desks.length = count;
+  for (let step = 1; step <= Math.abs(distance) / pitch; step += 1) {
+    const label = freeLabel(desks, after(desks.at(-1).label));
+    desks.push({ ...structuredClone(first), key: fresh(), label, [axis]: first[axis] + Math.sign(distance) * step * pitch });
+  }
+  draw();
+}
+
 function placeWall(from, to) {
   if (from.x === to.x && from.y === to.y) return;
   history.change().walls.push({ key: fresh(), x1: from.x, y1: from.y, x2: to.x, y2: to.y });
@@ -406,12 +429,10 @@ svg.addEventListener("pointerdown", (event) => {
   const key = keyAt(event);
   const many = event.shiftKey || event.ctrlKey || event.metaKey || $("several").checked;
   if (tool === "desk") {
-    placeDesk(from);
-    event.preventDefault();
-    return svg.focus({ preventScroll: true });
-  }
-  if (tool === "word") return event.preventDefault(), placeWord(from);
-  if (tool === "wall") {
+    drag = { row: placeDesk(from), after: floor().desks.length };
+  } else if (tool === "word") {
+    return event.preventDefault(), placeWord(from);
+  } else if (tool === "wall") {
     begun = pointer = point(from);
     drag = { wall: true };
   } else if (event.target.dataset.turn !== undefined) {
@@ -440,6 +461,7 @@ svg.addEventListener("pointermove", (event) => {
     if (event.shiftKey) Math.abs(pointer.x - begun.x) > Math.abs(pointer.y - begun.y) ? (pointer.y = begun.y) : (pointer.x = begun.x);
     return drawOverOnly();
   }
+  if (drag.row) return placeRow(drag.row, drag.after, to);
   if (drag.band) {
     drag.to = to;
     return drawOverOnly();
@@ -479,6 +501,7 @@ function letGo(event) {
     placeWall(from, pointer);
     return refresh();
   }
+  if (done.row && floor().desks.length > done.after) announce(worded("numbered", { first: done.row.label, last: floor().desks.at(-1).label }));
   if (done.band) {
     const [left, right] = [done.from.x, done.to.x].sort((a, b) => a - b);
     const [top, bottom] = [done.from.y, done.to.y].sort((a, b) => a - b);
@@ -749,10 +772,26 @@ async function sendPicture(hall, file) {
   }
 }
 
+/**
+ * Enlarges the hall to the proportions of its picture, so that no desk stands beside the picture.
+ * @param {File} file
+ */
+async function takeShape(file) {
+  const picture = await createImageBitmap(file).catch(() => null);
+  if (!picture) return;
+  const { width, height } = floor();
+  const ratio = picture.width / picture.height;
+  const [side, value] = ratio > width / height ? ["width", height * ratio] : ["height", width / ratio];
+  if (value < floor()[side] * 1.02) return;
+  $(`hall-${side}`).value = String(Math.round(value));
+  $(`hall-${side}`).dispatchEvent(new Event("change"));
+}
+
 /** @param {File | null} file */
 async function changePicture(file) {
   const { maxBytes, tooLarge } = $("picture").dataset;
   const isTooLarge = file && file.size > Number(maxBytes);
+  if (file && !isTooLarge) await takeShape(file);
   // A new hall has no address yet. Saving it uploads the chosen file.
   if (isNew && !isTooLarge) return save();
   trouble(isTooLarge ? tooLarge : await sendPicture(first.id, file));

@@ -4,6 +4,7 @@
 import { sendsItself } from "./filter.js";
 import { live } from "./live.js";
 import { say } from "./send.js";
+import { deskAt } from "./zoom.js";
 
 const find = document.querySelector(".find");
 const filter = document.getElementById("filter");
@@ -314,7 +315,7 @@ const isLeftOut = (element) => element.classList.contains("dim");
 if (plan) {
   const all = [...desks.values()];
   plan.addEventListener("click", (event) => {
-    const element = event.target.closest("a.desk");
+    const element = deskAt(event);
     if (!element) return drop();
     if (event.ctrlKey || event.metaKey) return;
     event.preventDefault();

@@ -74,6 +74,9 @@ async function show(response, typed) {
   for (const part of ["#main", ".foot"]) document.querySelector(part).replaceWith(document.adoptNode(page.querySelector(part)));
   const heading = document.querySelector("#main h1");
   heading?.setAttribute("tabindex", "-1");
+  // The same form with other choices stays where it is.
+  const stays = ["day", "apply"].find((name) => typed.has(name) && response.ok);
+  if (stays) return document.querySelector(`#main [name=${stays}][value="${CSS.escape(typed.get(stays))}"]`)?.focus({ preventScroll: true });
   (putBack(typed) ?? heading)?.focus();
   scrollTo(0, 0);
   sendAgain();

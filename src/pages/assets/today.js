@@ -1,14 +1,15 @@
 // Keeps the Today page live, and searches while one types.
 import { live } from "./live.js";
+import "./zoom.js";
 
 /** @typedef {{ index: number, live: string, places: string }} Update */
 
 const SEARCH_PAUSE_MS = 150;
 
-const space = /** @type {HTMLElement} */ (document.querySelector(".today")).dataset.space ?? "";
+const form = /** @type {HTMLFormElement} */ (document.getElementById("today-search"));
 
-/** The search field. */
-const search = () => /** @type {HTMLInputElement} */ (document.querySelector("#today-search [name=q]"));
+/** The page's parameters, with the search as it is typed. */
+const query = () => new URLSearchParams([...new FormData(form)].map(([name, value]) => [name, String(value)]).filter(([, value]) => value));
 
 /**
  * Replaces the lists and plans, and keeps the focus and the scroll positions.
@@ -20,7 +21,7 @@ function paintLists(html) {
   const focused = part.contains(document.activeElement) ? document.activeElement : null;
   const owner = focused?.closest("[id]");
   const selector = focused?.matches("a") ? `a[href="${CSS.escape(focused.getAttribute("href") ?? "")}"]` : "button";
-  const plans = [...part.querySelectorAll(".plan")].map(({ id, scrollLeft, scrollTop }) => ({ id, scrollLeft, scrollTop }));
+  const plans = [...part.querySelectorAll("[data-keep-scroll]")].map(({ id, scrollLeft, scrollTop }) => ({ id, scrollLeft, scrollTop }));
   part.innerHTML = html;
   for (const { id, scrollLeft, scrollTop } of plans) document.getElementById(id)?.scrollTo(scrollLeft, scrollTop);
   const again = owner && document.getElementById(owner.id);
@@ -44,7 +45,7 @@ function paintPlaces(html) {
 }
 
 const ask = live(
-  () => new URLSearchParams({ space, q: search().value }),
+  query,
   (/** @type {Update} */ update) => {
     paintLists(update.live);
     paintPlaces(update.places);
@@ -52,7 +53,19 @@ const ask = live(
 );
 
 let pause = 0;
-search().addEventListener("input", () => {
+form.addEventListener("input", () => {
   clearTimeout(pause);
-  pause = setTimeout(ask, SEARCH_PAUSE_MS);
+  pause = setTimeout(() => {
+    history.replaceState(null, "", `${location.pathname}?${query()}`);
+    ask();
+  }, SEARCH_PAUSE_MS);
+});
+
+// A click on a free desk of the plan chooses it for the walk-in.
+document.addEventListener("click", ({ target }) => {
+  const desk = target instanceof Element ? target.closest(".box")?.getAttribute("data-desk") : null;
+  const option = desk && document.querySelector(`#walk-in option[value^="${desk} "]`);
+  if (!(option instanceof HTMLOptionElement)) return;
+  option.selected = true;
+  /** @type {HTMLElement} */ (document.querySelector("#walk-in [name='guest/name']")).focus();
 });

@@ -446,7 +446,44 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
     }
 }
 
-pub(super) fn done(id: BookingId, what: &str, waited: bool) -> Response<Body> {
+/// The link that books the start of a time, as far as the member's allowance reaches, and that part in words.
+async fn what_fits(
+    ctx: &PageContext,
+    desk: &Desk,
+    space: &Space,
+    time: TimeRange,
+) -> Option<(String, String)> {
+    let (slug, zone) = (space.details.slug.as_str(), &space.details.time_zone);
+    let which =
+        mesto_service::spaces::day::WhichDay::On(crate::shared::dates::local_date(time.from, zone));
+    let day = ctx
+        .service()
+        .day(
+            ctx.caller(),
+            mesto_service::Consistency::LOCAL,
+            slug,
+            which,
+            None,
+        )
+        .await
+        .ok()?
+        .value;
+    let limit = Some(time.from.plus_ms(day.allowance_ms?)).filter(|limit| *limit < time.to)?;
+    let ends = day.slots_of(desk).map(|slot| slot.interval.ends());
+    let part =
+        mesto_booking::Interval::new(time.from, ends.filter(|at| *at <= limit).max()?).ok()?;
+    let pairs = [
+        ("desk", desk.id.to_string()),
+        ("starts_at", links::instant(part.starts())),
+        ("ends_at", links::instant(part.ends())),
+    ];
+    Some((
+        links::with_query(&format!("/spaces/{slug}/book"), pairs),
+        ctx.locale.span(part, zone),
+    ))
+}
+
+pub(crate) fn done(id: BookingId, what: &str, waited: bool) -> Response<Body> {
     let waited = if waited { "&waited=1" } else { "" };
     redirect(&format!("/bookings/{id}?done={what}{waited}"), Vec::new())
 }
@@ -484,6 +521,16 @@ pub(crate) async fn conflict_page(
         || "/find".to_owned(),
         |((desk, space), time)| another_desk(space, time, Some(desk.hall), moving),
     );
+    // Another desk does not help against a limit of the member's own.
+    let is_over_limit = problem.code() == Code::QuotaExceeded;
+    let fitting = match place
+        .as_ref()
+        .zip(time)
+        .filter(|_| is_over_limit && moving.is_none())
+    {
+        Some(((desk, space), time)) => what_fits(ctx, desk, space, time).await,
+        None => None,
+    };
     let main = html! {
         section.conflict {
             p.eyebrow { @if let Some((desk, _)) = &place { (desk.label) } }
@@ -522,7 +569,9 @@ pub(crate) async fn conflict_page(
                 @if problem.code() == Code::AlreadyWaiting { a.button.main href="/waitlist" { (locale.t("waitlist")) } }
                 @if let (Some((_, space)), None) = (&place, moving) { (waitlist_button(ctx, &space.details.slug, &problem, wanted)) }
                 @if let (Some((desk, space)), Code::UserAlreadyBooked, None) = (&place, problem.code(), moving) { (guests::link(ctx, space, Some(desk), time)) }
-                a.button href=(others) { (locale.t_of("another-desk", kind, &[])) }
+                @if let Some((link, when)) = fitting { a.button.main href=(link) { (locale.t_with("book-what-fits", &[("when", when.into())])) } }
+                @if is_over_limit { a.button href="/bookings" { (locale.t("nav-bookings")) } }
+                @else { a.button href=(others) { (locale.t_of("another-desk", kind, &[])) } }
             }
         }
     };

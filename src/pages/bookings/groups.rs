@@ -29,8 +29,11 @@ use mesto_service::{
 };
 
 use super::{picture, status_label};
+use mesto_service::bookings::groups::NewGroup;
+
 use crate::{
     PageError, PageResult,
+    shared::picker,
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -122,7 +125,7 @@ fn parse_seats(query: &str, ignored: &mut IgnoredParams) -> (usize, BTreeSet<Des
                     .known("together-seats", &value, wanted)
                     .unwrap_or(seats);
             }
-            "desk" => picked.extend(value.parse::<DeskId>()),
+            "desk" => picked.extend(value.split(' ').filter_map(|id| id.parse::<DeskId>().ok())),
             _ => {}
         }
     }
@@ -131,16 +134,6 @@ fn parse_seats(query: &str, ignored: &mut IgnoredParams) -> (usize, BTreeSet<Des
 
 fn path(when: &SelectedTime) -> String {
     format!("/spaces/{}/together", when.day.space.details.slug)
-}
-
-/// The URL of the page that says who sits at these desks.
-fn taken_link<'a>(when: &SelectedTime, desks: impl Iterator<Item = &'a Desk>) -> String {
-    let mut pairs = vec![
-        ("starts_at", links::instant(when.time.from)),
-        ("ends_at", links::instant(when.time.to)),
-    ];
-    pairs.extend(desks.map(|desk| ("desk", desk.id.to_string())));
-    links::with_query(&path(when), pairs)
 }
 
 fn suggestions(
@@ -167,7 +160,8 @@ fn suggestions(
                     li.booking {
                         div.booking-what { h3 { (labels) } p { (suggestion.hall) } }
                         div.booking-do {
-                            a.button href=(taken_link(when, suggestion.desks.iter())) aria-label={ (locale.t("together-take")) ": " (labels) } {
+                            @let ids: Vec<_> = suggestion.desks.iter().map(|desk| desk.id.to_string()).collect();
+                            button form="wanted" name="desk" value=(ids.join(" ")) aria-label={ (locale.t("together-take")) ": " (labels) } {
                                 (icon("check")) (locale.t("together-take")) }
                         }
                     }
@@ -178,6 +172,7 @@ fn suggestions(
     }
 }
 
+/// The buttons that pick desks send this form, so the next page is for the date and time that its fields show.
 fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
     let (locale, day, params) = (&ctx.locale, &when.day, &when.params);
     let view = View {
@@ -188,7 +183,7 @@ fn wanted_form(ctx: &PageContext, when: &SelectedTime, seats: usize) -> Markup {
         moving: None,
     };
     html! {
-        form.filter method="get" action=(path(when)) {
+        form.filter #wanted method="get" action=(path(when)) {
             label.field { span { (locale.t("date")) }
                 input type="date" name="date" value=(day.date) min=(day.today) max=(day.last) required; }
             (view.times())
@@ -213,17 +208,15 @@ fn pick_form(ctx: &PageContext, when: &SelectedTime) -> Markup {
     html! {
         @if !free.is_empty() {
             details.card { summary { (ctx.locale.t("together-pick")) }
-                form.stack method="get" action=(path(when)) {
-                    input type="hidden" name="starts_at" value=(links::instant(when.time.from));
-                    input type="hidden" name="ends_at" value=(links::instant(when.time.to));
+                div.stack {
                     @for hall in &day.halls {
                         fieldset.chips { legend { (hall.name) }
                             @for desk in free.iter().filter(|desk| desk.hall == hall.id) {
-                                label.chip { input type="checkbox" name="desk" value=(desk.id); span { (desk.label) } }
+                                label.chip { input type="checkbox" form="wanted" name="desk" value=(desk.id); span { (desk.label) } }
                             }
                         }
                     }
-                    button { (ctx.locale.t("go-on")) }
+                    button form="wanted" { (ctx.locale.t("go-on")) }
                 }
             }
         }
@@ -291,9 +284,9 @@ fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
                     @for (id, label) in &seat.others { option value=(id) { (label) } }
                 }
             }
-            label.field { span.vh { (locale.t_with("together-email", &[("desk", label.clone().into())])) }
-                input type="text" inputmode="email" autocapitalize="none" spellcheck="false" name="email" value=(seat.email) autocomplete="off" placeholder=(locale.t("together-self"))
-                    aria-invalid=[seat.wrong.is_some().then_some("true")] aria-describedby=[seat.wrong.is_some().then_some(wrong_id.as_str())]; }
+            div.picker { label.field { span.vh { (locale.t_with("together-email", &[("desk", label.clone().into())])) }
+                input type="text" data-picker=(locale.t("picker-nobody")) autocapitalize="none" spellcheck="false" name="email" value=(seat.email) autocomplete="off" placeholder=(locale.t("together-self"))
+                    aria-invalid=[seat.wrong.is_some().then_some("true")] aria-describedby=[seat.wrong.is_some().then_some(wrong_id.as_str())]; } }
             @if let Some(wrong) = &seat.wrong { p.wrong id=(wrong_id) { (wrong) } }
         }
     }
@@ -308,7 +301,7 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
         seats: seats_of(&form),
     };
     let keyed = form.write();
-    let booked = match request.parse() {
+    let booked = match with_addresses(&ctx, &form).await {
         Ok(wanted) => {
             let service = ctx.service();
             let call = || service.book_group(&caller, &keyed, &wanted);
@@ -323,6 +316,23 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
         )),
         Err(failure) => conflicts_page(&ctx, &form, &request, failure).await,
     }
+}
+
+/// The group that a form asks for, with an address for each name.
+async fn with_addresses(ctx: &PageContext, form: &Form) -> Result<NewGroup, Failure> {
+    let mut seats = seats_of(form);
+    for (number, seat) in seats.iter_mut().enumerate().take(MAX_SEATS) {
+        if let Some(typed) = &mut seat.email {
+            *typed = picker::resolve(ctx, &format!("seats/{number}/email"), typed).await?;
+        }
+    }
+    let (starts_at, ends_at) = (form.text("starts_at"), form.optional("ends_at"));
+    GroupRequest {
+        starts_at,
+        ends_at,
+        seats,
+    }
+    .parse()
 }
 
 fn seats_of(form: &Form) -> Vec<SeatRequest> {
@@ -375,7 +385,7 @@ async fn conflicts_page(
             email: seat.email.clone().unwrap_or_default(),
             wrong: part
                 .map(|part| errors::of_part(&ctx.locale, part))
-                .or_else(|| error.map(|_| ctx.locale.t("field-email-malformed"))),
+                .or_else(|| error.map(|error| errors::field(&ctx.locale, error))),
             others: part
                 .map(|part| part.alternatives.clone())
                 .unwrap_or_default(),

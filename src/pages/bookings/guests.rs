@@ -3,28 +3,26 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{
-    bookings::wire::{
-        booking::BookingRequest,
-        info::{GuestRequest, parse_info},
-    },
+    bookings::wire::info::{GuestRequest, parse_info},
     problem::Problem,
 };
 use mesto_booking::bookings::info::NewInfo;
 use mesto_booking::spaces::layout::{Desk, Space};
-use mesto_service::{
-    Failure,
-    spaces::day::{Cell, Day, WhichDay},
-};
+use mesto_service::Failure;
 
-use super::{book::done, one_kind, title::title_input};
+use super::{
+    book::done,
+    day_form::{self, Values},
+    title::title_input,
+};
 use crate::{
     PageError, PageResult,
     shared::{
-        calls::{read, write},
+        calls::write,
         context::PageContext,
-        dates,
+        date_bar, dates,
         form::Form,
-        input::{Input, alert, choice},
+        input::{Input, alert},
         layout::{NavItem, Page},
         links,
     },
@@ -100,28 +98,31 @@ pub(crate) async fn form(
 async fn page(
     ctx: &PageContext,
     space: &str,
-    value: &(dyn Fn(&str) -> String + Sync),
+    value: Values<'_>,
     problem: Option<&Problem>,
 ) -> PageResult {
     let (service, caller) = (ctx.service(), ctx.member()?.caller);
-    let which = value("date").parse().map_or(WhichDay::Next, WhichDay::On);
-    let read = read(|consistency| service.day(Some(&caller), consistency, space, which, None));
-    let mut read = read.await?;
-    let kinds = one_kind::narrow(ctx, &mut read.indexed.value, &value("kind"), &value("desk"));
-    let day = &read.indexed.value;
-    let locale = &ctx.locale;
+    let mut read = day_form::read_day(ctx, &caller, space, value).await?;
+    let (bar, choices) = day_form::fields(ctx, &mut read.indexed.value, value);
+    let (day, locale) = (&read.indexed.value, &ctx.locale);
     let main = html! {
-        section.narrow {
+        section.narrow.roomy {
             p.eyebrow { (day.space.details.name) }
             h1 { (locale.t("guest-book")) }
             @if service.may_host_in(&caller, day.space.id) {
-                form.filter method="get" action=(path(&day.space)) {
-                    label.field { span { (locale.t("date")) } input type="date" name="date" value=(day.date) min=(day.today); }
-                    (kinds)
-                    button { (locale.t("show")) }
-                }
                 (alert(ctx, problem))
-                (booking_form(ctx, day, value, problem))
+                form.stack method="post" action=(path(&day.space)) data-send {
+                    (ctx.hidden_fields())
+                    (bar)
+                    (guest_inputs(ctx, value, problem))
+                    @if let Some(choices) = &choices { (choices) } @else { p.lead { (locale.t("day-nothing-free")) } }
+                    @for error in problem.iter().flat_map(|it| it.errors()) {
+                        @if error.pointer == "/ends_at" { p.wrong { (locale.t("guest-ends-first")) } }
+                        @if error.pointer == "/desk" { p.wrong { (crate::shared::errors::field(locale, error)) } }
+                    }
+                    (title_input(ctx, &value("title"), problem))
+                    @if choices.is_some() { button.main { (locale.t("book")) } }
+                }
             } @else {
                 p.lead { (locale.t("problem-guests-not-allowed-why")) }
             }
@@ -134,69 +135,18 @@ async fn page(
         .show(ctx))
 }
 
-fn booking_form(
-    ctx: &PageContext,
-    day: &Day,
-    value: &dyn Fn(&str) -> String,
-    problem: Option<&Problem>,
-) -> Markup {
-    let locale = &ctx.locale;
-    let slots = one_kind::starting_slots(day)
-        .into_iter()
-        .filter(|slot| day.is_bookable(slot));
-    let Some(first) = slots.clone().next() else {
-        return html! { p.lead { (locale.t("shut-why")) } };
-    };
-    let desks = day.desks.iter().filter_map(|(desk, cells)| {
-        let free = cells.iter().filter(|cell| **cell == Cell::Free).count();
-        let all = day.slots_of(desk).count();
-        let with = [("free", free.into()), ("all", all.into())];
-        let word = format!(
-            "{} · {}",
-            desk.label,
-            locale.t_with("desk-free-slots", &with)
-        );
-        (free > 0).then(|| (desk.id.to_string(), word))
-    });
-    let starts: Vec<_> = slots
-        .map(|slot| {
-            (
-                links::instant(slot.interval.starts()),
-                locale.minute(slot.local_minute),
-            )
-        })
-        .collect();
-    let ends = day
-        .ends
-        .iter()
-        .filter(|end| end.at > first.interval.starts());
-    let ends = ends.map(|end| (links::instant(end.at), locale.slot_end(day.date, *end)));
-    html! {
-        form.stack method="post" action=(path(&day.space)) data-send {
-            (ctx.hidden_fields())
-            input type="hidden" name="date" value=(day.date);
-            (guest_inputs(ctx, value, problem))
-            (choice("desk", &locale.t("desk"), desks, &value("desk")))
-            (choice("starts_at", &locale.t("from"), starts, &value("starts_at")))
-            (choice("ends_at", &locale.t("to"), ends, &value("ends_at")))
-            @if problem.is_some_and(|it| it.errors().iter().any(|error| error.pointer == "/ends_at")) { p.wrong { (locale.t("guest-ends-first")) } }
-            (title_input(ctx, &value("title"), problem))
-            button.main { (locale.t("book")) }
-        }
-    }
-}
-
 pub(crate) async fn create(ctx: PageContext, Path(space): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
+    let value = |name: &str| form.text(name);
+    if date_bar::is_browsing(&value) {
+        return page(&ctx, &space, &value, None).await;
+    }
     let booked = async {
         let info = info_of(&form)?;
-        let request = BookingRequest {
-            desk: form.text("desk"),
-            starts_at: form.text("starts_at"),
-            ends_at: form.optional("ends_at"),
-            ..BookingRequest::default()
-        };
-        let (wanted, keyed) = (request.parse()?, form.write());
+        let (wanted, keyed) = (
+            day_form::wanted(&ctx, &caller, &space, &value).await?,
+            form.write(),
+        );
         let (booked, waited) =
             write(|| ctx.service().book_with(&caller, &keyed, wanted, &info)).await;
         Ok(done(booked?.value.details.booking.id, "booked", waited))
@@ -204,7 +154,7 @@ pub(crate) async fn create(ctx: PageContext, Path(space): Path<String>, form: Fo
     match booked.await {
         Ok(response) => Ok(response),
         Err(failure @ (Failure::Fields(_) | Failure::Refused(_))) => {
-            page(&ctx, &space, &|name| form.text(name), Some(&failure.into())).await
+            page(&ctx, &space, &value, Some(&failure.into())).await
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

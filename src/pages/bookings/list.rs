@@ -125,13 +125,14 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     let locale = &ctx.locale;
     let membership = crate::memberships::summary(&ctx, None).await?;
     let (shown, folded) = fold(&placed, params.history.is_none());
+    let own_desk = crate::memberships::own_desk(&ctx).await?;
     let main = html! {
         div.page-head { h1 { (locale.t("nav-bookings")) } (tabs(&ctx, params.name())) }
         (params.ignored.show(locale))
         (membership)
         @if placed.is_empty() {
             section.empty {
-                p.lead { (locale.t(if params.history.is_none() { "none-upcoming" } else { "empty-history" })) }
+                p.lead { @if let Some(own) = own_desk.filter(|_| params.history.is_none()) { (own) } @else { (locale.t(if params.history.is_none() { "none-upcoming" } else { "empty-history" })) } }
                 a.button.main href="/find" { (locale.t("nav-find")) }
             }
         }
@@ -208,7 +209,9 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
             div.booking-what {
                 h2 { a href={ "/bookings/" (booking.id) } {
                     (ctx.interval(booking.interval, zone)) } }
-                p { @if let Some(kind) = placed.desk.kind.0 { (locale.t_of("desk-kind-name", kind, &[])) " " }
+                p { @if let Some(kind) = placed.desk.kind.0.map(|kind| locale.t_of("desk-kind-name", kind, &[])) {
+                        @if !placed.desk.label.as_str().to_lowercase().contains(&kind.to_lowercase()) { (kind) " " }
+                    }
                     strong { (placed.desk.label) } " · " (placed.hall.name)
                     @if let Some(name) = placed.zone_name() { " · " (name) }
                     " · " (placed.space.details.name) }

@@ -2,10 +2,10 @@
 
 mod book;
 pub(crate) mod check_in;
+pub(crate) mod day_form;
 pub(crate) mod groups;
 pub(crate) mod guests;
 mod list;
-pub(crate) mod one_kind;
 pub(crate) mod running;
 pub(crate) mod series;
 pub(crate) mod title;
@@ -15,13 +15,13 @@ mod week;
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 
+pub(super) use self::book::done;
 pub(super) use self::{
     book::{change, confirm, conflict_page, create, picture},
     list::{list, row, tabs, upcoming},
 };
 use crate::{
     PageError, PageResult,
-    bookings::book::done,
     shared::{
         calls::{read, write},
         context::PageContext,

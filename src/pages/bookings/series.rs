@@ -16,6 +16,7 @@ use mesto_booking::{
         recurrence::{Frequency, Recurrence, Weekdays},
     },
     ids::{DeskId, SeriesId},
+    spaces::calendar::LocalDate,
     spaces::layout::Desk,
 };
 use mesto_service::{
@@ -31,7 +32,7 @@ use crate::{
         context::PageContext,
         dates, errors,
         form::Form,
-        input::{Input, alert},
+        input::{Input, alert, choice},
         layout::{NavItem, Page, icon, redirect},
         links,
         locale::Locale,
@@ -63,6 +64,22 @@ impl Sent<'_> {
         self.form.and_then(|form| form.optional(name))
     }
 
+    /// Whether a weekday, counted from Monday, is ticked in a series that begins on `first`.
+    fn has_weekday(&self, first: LocalDate, number: usize) -> bool {
+        let dates = self
+            .week
+            .map_or(std::slice::from_ref(&first), |week| &week.dates);
+        match self.form {
+            Some(form) => form
+                .all("weekday")
+                .iter()
+                .any(|sent| sent == WEEKDAYS[number]),
+            None => dates
+                .iter()
+                .any(|date| usize::from(date.weekday()) == number),
+        }
+    }
+
     /// Returns the excluded dates, including those that had conflicts.
     fn except(&self) -> Vec<String> {
         let before = self.form.map_or(&[][..], |form| form.all("except"));
@@ -74,7 +91,7 @@ impl Sent<'_> {
     }
 }
 
-/// The page that asks when it repeats. With `week` it offers all day until Friday, and a choice of desks.
+/// The page that asks when it repeats. With `week` it offers a working day until Friday, and a choice of desks and times.
 pub(crate) async fn form(
     ctx: PageContext,
     Path(space): Path<String>,
@@ -90,7 +107,7 @@ pub(crate) async fn form(
     };
     let mut desk = param("desk").unwrap_or_default();
     let week = match param("week") {
-        Some(_) => Week::from(&ctx, &when.day, desk.parse().ok()).await?,
+        Some(_) => Week::from(&ctx, &when.day, desk.parse().ok(), None).await?,
         None => None,
     };
     if let Some(week) = &week {
@@ -140,29 +157,93 @@ fn form_main(ctx: &PageContext, when: &SelectedTime, desk: &Desk, sent: &Sent<'_
             h1 { @if sent.week.is_none() { (desk.label) ", " } (when.time.span(locale, day)) }
             (alert(ctx, sent.problem))
             (in_the_way(ctx, sent.parts))
-            form.stack method="post" action="/series" data-send {
+            form.stack method="post" action="/series" data-send data-applies {
                 (ctx.hidden_fields())
+                // Enter in a field presses the first button, which must be the one that books.
+                button.vh tabindex="-1" aria-hidden="true" {}
                 input type="hidden" name="space" value=(day.space.details.slug);
                 @if let Some(week) = sent.week {
                     label.field { span { (locale.t("series-desk")) }
                         select name="desk" {
+                            @let chosen = desk.id;
                             @for desk in &week.desks {
-                                option value=(desk.id) { (desk.label)
+                                option value=(desk.id) selected[desk.id == chosen] { (desk.label)
                                     @if let Some(hall) = day.halls.iter().find(|hall| hall.id == desk.hall) { " · " (hall.name) } }
                             }
                         }
                     }
-                } @else { input type="hidden" name="desk" value=(desk.id); }
-                input type="hidden" name="starts_at" value=(links::instant(when.time.from));
-                input type="hidden" name="ends_at" value=(links::instant(when.time.to));
+                    (week_times(ctx, when, week))
+                } @else {
+                    input type="hidden" name="desk" value=(desk.id);
+                    input type="hidden" name="starts_at" value=(links::instant(when.time.from));
+                    input type="hidden" name="ends_at" value=(links::instant(when.time.to));
+                }
                 @for date in sent.except() { input type="hidden" name="except" value=(date); }
                 p { (locale.t_with("series-first", &[("date", locale.date(day.date).into())])) }
                 (frequency(ctx, when, sent))
                 (until.show(ctx, sent.problem))
+                p #total role="status" { (total(ctx, when, sent, &until.value)) }
+                button.small name="apply" value="yes" formnovalidate { (locale.t("series-recount")) }
                 button.main { (icon("check")) (locale.t(if is_refused { "series-without" } else { "series-book" })) }
             }
             p { a href=(another_desk(&day.space, when.time, Some(desk.hall), None)) { (locale.t_of("another-desk", desk.kind(), &[])) } }
         }
+    }
+}
+
+fn week_times(ctx: &PageContext, when: &SelectedTime, week: &Week) -> Markup {
+    let (locale, day) = (&ctx.locale, &when.day);
+    let slots = day.first_slots().iter().map(|slot| slot.interval);
+    let slots = slots.filter(|slot| slot.starts() >= week.open.from && slot.ends() <= week.open.to);
+    let option = |at| {
+        (
+            links::instant(at),
+            locale.time(at, &day.space.details.time_zone),
+        )
+    };
+    html! {
+        input type="hidden" name="week" value="1";
+        div.day-choices {
+            (choice("starts_at", &locale.t("from"), slots.clone().map(|it| option(it.starts())), &links::instant(when.time.from)))
+            (choice("ends_at", &locale.t("to"), slots.map(|it| option(it.ends())), &links::instant(when.time.to)))
+        }
+    }
+}
+
+/// The number of bookings that the form asks for, their length together, and what is left of the member's allowance. Days on
+/// which the desk is closed may make it fewer.
+fn total(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>, until: &str) -> String {
+    let (locale, first, except) = (&ctx.locale, when.day.date, sent.except());
+    let days = until
+        .parse()
+        .ok()
+        .and_then(|until| dates::days_between(first, until))
+        .unwrap_or(0);
+    let every = sent.text("every").unwrap_or_default();
+    let is_booked = |ahead: &i32| {
+        let Some(date) = dates::plus_days(first, *ahead) else {
+            return false;
+        };
+        let is_in_turn = every != "fortnight" || (ahead + i32::from(first.weekday())) / 7 % 2 == 0;
+        let is_wanted =
+            every == "day" || is_in_turn && sent.has_weekday(first, date.weekday().into());
+        is_wanted && !except.contains(&date.to_string())
+    };
+    let count = (0..=days.min(2 * 366)).filter(is_booked).count();
+    let length_ms = when.time.to.ms_since(when.time.from) * count as u64;
+    let total = locale.t_with(
+        "series-total",
+        &[
+            ("count", count.into()),
+            ("time", locale.length(length_ms).into()),
+        ],
+    );
+    match when.day.allowance_ms {
+        Some(left) => format!(
+            "{total} {}",
+            locale.t_with("series-left", &[("time", locale.length(left).into())])
+        ),
+        None => total,
     }
 }
 
@@ -171,14 +252,6 @@ fn frequency(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>) -> Markup 
     let (locale, day) = (&ctx.locale, &when.day);
     let chosen = sent.text("every");
     let chosen = chosen.as_deref().unwrap_or("week");
-    let own = std::slice::from_ref(&day.date);
-    let dates = sent.week.map_or(own, |week| &week.dates);
-    let is_checked = |number: usize, name: &str| match sent.form {
-        Some(form) => form.all("weekday").iter().any(|sent| sent == name),
-        None => dates
-            .iter()
-            .any(|date| usize::from(date.weekday()) == number),
-    };
     html! {
         label.field { span { (locale.t("series-every")) }
             select name="every" {
@@ -190,7 +263,7 @@ fn frequency(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>) -> Markup 
         fieldset.chips { legend { (locale.t("series-weekdays")) }
             @for (number, name) in WEEKDAYS.iter().enumerate() {
                 label.chip {
-                    input type="checkbox" name="weekday" value=(name) checked[is_checked(number, name)];
+                    input type="checkbox" name="weekday" value=(name) checked[sent.has_weekday(day.date, number)];
                     span { (locale.t(&format!("weekday-{}-short", number + 1))) }
                 }
             }
@@ -224,6 +297,9 @@ fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Markup {
 /// Books it for every time, or for none.
 pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
+    if form.optional("apply").is_some() {
+        return form_again(&ctx, &form, None, &[]).await;
+    }
     let keyed = form.write();
     let booked = match series_of(&ctx, &form).await {
         Ok(wanted) => {
@@ -297,16 +373,42 @@ async fn conflicts_page(ctx: &PageContext, form: &Form, failure: Failure) -> Pag
     if !matches!(problem.code(), Code::Conflicts | Code::InvalidFields) {
         return Err(problem.into());
     }
-    let pairs = ["starts_at", "ends_at"].map(|name| (name, form.text(name)));
-    let query = links::with_query("", pairs);
+    form_again(ctx, form, Some(&problem), &parts).await
+}
+
+async fn form_again(
+    ctx: &PageContext,
+    form: &Form,
+    problem: Option<&Problem>,
+    parts: &[RefusedPart],
+) -> PageResult {
+    let [starts, mut ends] = ["starts_at", "ends_at"].map(|name| form.text(name));
+    // A start that was moved past the end takes the end along.
+    if let Some((from, to)) = links::instant_in_query(&starts).zip(links::instant_in_query(&ends))
+        && to <= from
+    {
+        ends.clear();
+    }
+    let query = links::with_given("", [("starts_at", starts), ("ends_at", ends)]);
     let when = when(ctx, &form.text("space"), query.trim_start_matches('?')).await?;
+    let mut desk = form.text("desk");
+    let week = match form.optional("week") {
+        Some(_) => Week::from(ctx, &when.day, desk.parse().ok(), Some(when.time)).await?,
+        None => None,
+    };
+    if let Some(week) = week
+        .as_ref()
+        .filter(|week| week.desks.iter().all(|it| it.id.to_string() != desk))
+    {
+        desk = week.desks[0].id.to_string();
+    }
     let sent = Sent {
         form: Some(form),
-        problem: Some(&problem),
-        parts: &parts,
-        week: None,
+        problem,
+        parts,
+        week: week.as_ref(),
     };
-    form_page(ctx, &when, &form.text("desk"), &sent)
+    form_page(ctx, &when, &desk, &sent)
 }
 
 /// A series with each of its times.

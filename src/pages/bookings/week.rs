@@ -2,6 +2,7 @@
 
 use mesto_booking::{
     ids::{DeskId, UserId},
+    instant::HOUR_MS,
     spaces::{
         calendar::LocalDate,
         layout::{Desk, DeskKind},
@@ -23,6 +24,8 @@ const FRIDAY: u8 = 4;
 pub(super) struct Week {
     pub(super) dates: Vec<LocalDate>,
     /// The hours that all these days have, on the first of them.
+    pub(super) open: TimeRange,
+    /// The part of those hours that is offered.
     pub(super) time: TimeRange,
     /// The desks that are free on the most days; the viewer's own first, then the usual one.
     pub(super) desks: Vec<Desk>,
@@ -34,6 +37,7 @@ impl Week {
         ctx: &PageContext,
         first: &Day,
         usual: Option<DeskId>,
+        wanted: Option<TimeRange>,
     ) -> Result<Option<Self>, Failure> {
         let mut days = vec![first.clone()];
         for later in 1..=FRIDAY.saturating_sub(first.date.weekday()) {
@@ -46,10 +50,18 @@ impl Week {
                 days.extend(Some(day.await?.value).filter(are_desks_open));
             }
         }
-        Ok(Self::of(&days, usual, ctx.caller().map(|it| it.user)))
+        Ok(Self::of(
+            &days,
+            (usual, wanted),
+            ctx.caller().map(|it| it.user),
+        ))
     }
 
-    fn of(days: &[Day], usual: Option<DeskId>, viewer: Option<UserId>) -> Option<Self> {
+    fn of(
+        days: &[Day],
+        (usual, wanted): (Option<DeskId>, Option<TimeRange>),
+        viewer: Option<UserId>,
+    ) -> Option<Self> {
         let all_day = DayParams {
             all_day: true,
             ..DayParams::default()
@@ -63,6 +75,10 @@ impl Week {
             to: one.to.min(other.to),
             ..one
         })?;
+        let first = days.first()?;
+        let open = TimeRange::of(&shared, first)?;
+        let time = wanted.unwrap_or_else(|| working_day(first, open, days.len()));
+        let shared = DayParams::at(time, &first.space.details.time_zone);
         let free_days = |desk: &Desk| {
             let is_free = |day: &&Day| {
                 let row = day.desks.iter().find(|(own, _)| own.id == desk.id);
@@ -71,7 +87,6 @@ impl Week {
             };
             days.iter().filter(is_free).count()
         };
-        let first = days.first()?;
         let desks = first.desks.iter().map(|(desk, _)| desk);
         let desks = desks.filter(|desk| desk.active && desk.kind() == DeskKind::Desk);
         let counted: Vec<(usize, &Desk)> = desks.map(|desk| (free_days(desk), desk)).collect();
@@ -81,9 +96,33 @@ impl Week {
         desks.sort_by_key(|desk| (desk.owner() != viewer, Some(desk.id) != usual));
         Some(Self {
             dates: days.iter().map(|day| day.date).collect(),
-            time: TimeRange::of(&shared, first)?,
+            open,
+            time,
             desks,
         })
+    }
+}
+
+/// Eight hours from nine o'clock, as far as the opening hours and the member's allowance for `days` days reach.
+fn working_day(day: &Day, open: TimeRange, days: usize) -> TimeRange {
+    let slots = day.first_slots().iter();
+    let slots =
+        slots.filter(|slot| slot.interval.starts() >= open.from && slot.interval.ends() <= open.to);
+    let nine = slots.clone().find(|slot| slot.local_minute >= 9 * 60);
+    let from = nine.map_or(open.from, |slot| slot.interval.starts());
+    let share_ms = day
+        .allowance_ms
+        .map_or(u64::MAX, |left| left / days.max(1) as u64);
+    let ends = slots
+        .map(|slot| slot.interval.ends())
+        .filter(|at| *at > from);
+    let fitting = ends
+        .clone()
+        .filter(|at| at.ms_since(from) <= share_ms.min(8 * HOUR_MS))
+        .max();
+    TimeRange {
+        from,
+        to: fitting.or(ends.min()).unwrap_or(open.to),
     }
 }
 

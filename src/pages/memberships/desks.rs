@@ -6,7 +6,7 @@ use mesto_api::{
     memberships::wire::assignment::ReleaseRequest,
     problem::{Code, Problem},
 };
-use mesto_booking::{Instant, Interval, ids::DeskId};
+use mesto_booking::{Instant, Interval, Refusal, ids::DeskId};
 use mesto_service::{
     Failure,
     json::show_utc,
@@ -32,6 +32,8 @@ pub(super) struct Refused<'a> {
     desk: DeskId,
     form: &'a Form,
     pub(super) problem: Problem,
+    /// The booking that keeps the desk from being taken back, and its member if they have agreed to be shown.
+    in_the_way: Option<(Interval, Option<String>)>,
 }
 
 pub(super) fn title(locale: &Locale, own: &AssignedDesk) -> String {
@@ -61,7 +63,13 @@ pub(super) fn card(ctx: &PageContext, own: &AssignedDesk, refused: Option<&Refus
     html! {
         section.card {
             h2 { (title(locale, own)) }
-            (alert(ctx, problem.filter(|problem| problem.code() != Code::InvalidFields)))
+            @if let Some((taken, name)) = refused.and_then(|refused| refused.in_the_way.clone()) {
+                @let name = name.unwrap_or_else(|| locale.t("take-back-somebody"));
+                div.alert.user-text role="alert" {
+                    strong { (locale.t_with("take-back-booked", &[("name", name.into()), ("when", ctx.interval(taken, &own.space.details.time_zone).into())])) }
+                    p { (locale.t("take-back-others")) }
+                }
+            } @else { (alert(ctx, problem.filter(|problem| problem.code() != Code::InvalidFields))) }
             @for release in &own.releases { (release_row(ctx, own, *release)) }
             form.stack method="post" action={ "/desks/" (desk) "/release" } data-send {
                 (ctx.hidden_fields())
@@ -152,10 +160,20 @@ async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseActio
     if !codes.contains(&problem.code()) {
         return Err(PageError::of_form(failure, ctx, form));
     }
+    let in_the_way = match &failure {
+        Failure::Refused(refused) => match refused.refusal {
+            Refusal::SlotTaken { taken } => {
+                Some((taken, ctx.service().shown_at(&caller, desk, taken).await?))
+            }
+            _ => None,
+        },
+        _ => None,
+    };
     let refused = Refused {
         desk,
         form,
         problem,
+        in_the_way,
     };
     super::page(ctx, None, Some(&refused)).await
 }

@@ -149,3 +149,22 @@ pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[Place]) ->
         }
     }
 }
+
+/// For a member without bookings: the sentence that names their assigned desk, if they have one.
+pub(crate) async fn own_desk(ctx: &PageContext) -> Result<Option<String>, Failure> {
+    let Some(caller) = ctx.caller() else {
+        return Ok(None);
+    };
+    let desks = ctx
+        .service()
+        .own_desks(caller, Consistency::LOCAL)
+        .await?
+        .value;
+    let sentence = |desk: String| {
+        ctx.locale
+            .t_with("own-desk-waits", &[("desk", desk.into())])
+    };
+    Ok(desks
+        .first()
+        .map(|own| sentence(own.desk.label.to_string())))
+}

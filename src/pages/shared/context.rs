@@ -34,6 +34,8 @@ pub struct PageContext {
     pub(super) is_read: bool,
     /// The page of the submitted form. Shared with the error page, which knows nothing of forms.
     pub(super) form_page: Arc<OnceLock<String>>,
+    /// The message about the action that led here.
+    pub(super) notice: Option<super::notice::Notice>,
 }
 
 /// Whether the visitor is signed in.

@@ -31,6 +31,7 @@ const RENDER_BLOCKING_SCRIPTS: [&str; 2] = ["editor.js", "cluster.js"];
 /// The current item of the navigation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NavItem {
+    Home,
     Find,
     Bookings,
     Profile,
@@ -203,6 +204,7 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
                 link rel="apple-touch-icon" href=(logo.as_deref().unwrap_or("/apple-touch-icon.png"));
                 link rel="manifest" href="/manifest.webmanifest";
                 script type="module" src=(assets::address("app.js")) {}
+                @if page.place == NavItem::Admin { script type="module" src=(assets::address("staff.js")) {} }
                 @for name in page.scripts {
                     script type="module" src=(assets::address(name)) blocking=[RENDER_BLOCKING_SCRIPTS.contains(name).then_some("render")] {}
                 }
@@ -220,6 +222,7 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
                             @if let Some(name) = &branding.name { span.user-text { (name) } }
                         }
                     }
+                    @if let Some((ctx, notice)) = ctx.and_then(|ctx| Some((ctx, ctx.notice.as_ref()?))) { (notice.show(ctx)) }
                     (page.main)
                 }
                 (foot(locale, ctx.filter(|_| !page.once)))
@@ -250,6 +253,7 @@ fn head(locale: &Locale, ctx: Option<&PageContext>, place: NavItem, branding: &B
             @if ctx.is_some() {
                 nav.about aria-label=(locale.t("nav-label")) {
                     @if let Some(member) = member {
+                        (item(NavItem::Home, "/", "nav-home", "home"))
                         (item(NavItem::Find, "/find", "nav-find", "plan"))
                         (item(NavItem::Bookings, "/bookings", "nav-bookings", "ticket"))
                         (item(NavItem::Profile, "/profile", "nav-profile", "person"))
@@ -332,6 +336,7 @@ pub fn mark() -> Markup {
 pub fn icon(name: &str) -> Markup {
     let path = match name {
         "plan" => "M3 6.5 9 4l6 2.5L21 4v13.5L15 20l-6-2.5L3 20zM9 4v13.5M15 6.5V20",
+        "home" => "M4 11 12 4l8 7v9h-5.5v-6h-5v6H4z",
         "ticket" => {
             "M5 4v16M19 4v3M5 5h14a2 2 0 0 1 2 2v11a2 2 0 0 1-2 2H5a2 2 0 0 1-2-2V7a2 2 0 0 1 2-2zM9 11h8M9 15h5"
         }

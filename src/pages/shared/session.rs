@@ -98,7 +98,7 @@ pub(crate) async fn middleware(
         this_year: Some(dates::year(now)),
         ..Locale::of(&parts.headers, &parts.uri)
     };
-    let ctx = PageContext {
+    let mut ctx = PageContext {
         host: host.to_owned(),
         locale,
         visitor,
@@ -109,7 +109,9 @@ pub(crate) async fn middleware(
         secure,
         is_read: is_read(&parts.method),
         form_page: Arc::default(),
+        notice: None,
     };
+    ctx.notice = super::notice::Notice::of_request(&ctx, &parts.headers, &parts.uri);
     parts.extensions.insert(ctx.clone());
     let mut response = next.run(Request::from_parts(parts, body)).await;
     // An error page has the navigation, so it needs the context.

@@ -562,7 +562,12 @@ fn offered_end(day: &Day, from: Instant) -> Instant {
         .iter()
         .filter(|slot| slot.interval.starts() >= from)
     {
-        if slot.interval.starts() == to && taken < wanted {
+        // The shortest booking is offered even if it does not fit: its refusal says why.
+        let fits = taken < least
+            || day
+                .allowance_ms
+                .is_none_or(|left| slot.interval.ends().ms_since(from) <= left);
+        if slot.interval.starts() == to && taken < wanted && fits {
             to = slot.interval.ends();
             taken += 1;
         }

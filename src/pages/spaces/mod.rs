@@ -4,6 +4,7 @@
 //! nonexistent are ignored with a notice. With scripts the plan is live: on each change of the space it fetches [`day`] and
 //! repaints the changed desks. Only this module decides a desk's state.
 
+pub(crate) mod any_desk;
 mod choice;
 pub(crate) mod events;
 mod furniture;
@@ -26,7 +27,7 @@ use serde_json::json;
 
 pub(super) use self::choice::{DayParams, DeskState, TimeRange, ViewMode, cell_code};
 pub(super) use self::kinds::{refusal_title, traits};
-pub(super) use self::plan::{Drawing, DrawnDesk, draw};
+pub(super) use self::plan::{Drawing, DrawnDesk, draw, draw_names};
 pub(super) use self::when::{SelectedTime, another_desk, when};
 use mesto_booking::{
     Interval,
@@ -492,6 +493,7 @@ impl<'a> View<'a> {
                         (self.kind_tabs())
                         p.summary #summary role="status" { (self.summary()) }
                         (self.shapes())
+                        @if self.moving.is_none() && self.kind() == DeskKind::Desk { (any_desk::button(self.ctx, &self.day.space, None)) }
                     }
                     @if self.hall().is_some_and(|hall| self.day.halls_outside_plan.contains(&hall.id)) { p.alert { (locale.t("hall-outside-plan")) } }
                     @match self.params.shape {

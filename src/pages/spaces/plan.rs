@@ -112,7 +112,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
     html! {
         div.plan-and-desk {
             div.plan-frame.large[width > FITS_PX.0 || height > FITS_PX.1] {
-                div.plan #plan data-slots=(names.to_string()) { (draw(&drawing)) }
+                div.plan #plan data-zoom data-slots=(names.to_string()) { (draw(&drawing)) }
                 label.check.zoom { input #zoom type="checkbox"; span { (locale.t("plan-zoom")) } }
             }
             aside.desk-card #desk aria-label=(locale.t("desk-card")) {
@@ -207,6 +207,28 @@ fn readable_size(drawing: &Drawing<'_>, scale: f64) -> (i32, i32) {
 }
 
 pub(crate) fn draw(drawing: &Drawing<'_>) -> Markup {
+    draw_with(drawing, |spot, scale| desk(drawing, spot, scale))
+}
+
+/// Draws each desk as a box with its label and its person, without furniture. It takes a quarter of the bytes of [`draw`].
+pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Markup {
+    draw_with(drawing, |spot, scale| {
+        let (left, top, right, bottom) = footprint(spot.desk, scale);
+        let (width, height) = (right - left, bottom - top);
+        let size = (width / 4.6).min(height / 2.6).min(48.0).round();
+        let [x, y] = [f64::midpoint(left, right), f64::midpoint(top, bottom)].map(f64::round);
+        html! {
+            g class={ "box " (spot.state.name()) @if spot.dim { " dim" } } data-desk=(spot.desk.id) transform={ "translate(" (x) " " (y) ")" } font-size=(size) {
+                @if !spot.description.is_empty() { title { (spot.description) } }
+                rect x=((-width / 2.0).round()) y=((-height / 2.0).round()) width=(width.round()) height=(height.round()) {}
+                text.label dy=[spot.person.as_ref().map(|_| "-.6em")] { (spot.desk.label) }
+                @if let Some(person) = &spot.person { text.person dy=".6em" { (person) } }
+            }
+        }
+    })
+}
+
+fn draw_with(drawing: &Drawing<'_>, desk: impl Fn(&DrawnDesk<'_>, f64) -> Markup) -> Markup {
     let plan = &drawing.hall.plan;
     let (width, height) = (i32::from(plan.width), i32::from(plan.height));
     let (full_width, full_height) = (width + 2 * MARGIN, height + 2 * MARGIN);
@@ -229,7 +251,7 @@ pub(crate) fn draw(drawing: &Drawing<'_>) -> Markup {
             @for label in &plan.labels {
                 (words_at(i32::from(label.at.x), i32::from(label.at.y), width, label.text.as_str(), "place"))
             }
-            @for spot in &drawing.spots { (desk(drawing, spot, scale)) }
+            @for spot in &drawing.spots { (desk(spot, scale)) }
         }
     }
 }
@@ -247,9 +269,6 @@ fn definitions() -> Markup {
         defs {
             pattern #dots width="50" height="50" patternUnits="userSpaceOnUse" { circle cx="25" cy="25" r="2" {} }
             pattern #hatch width="12" height="12" patternUnits="userSpaceOnUse" patternTransform="rotate(45)" {
-                rect width="12" height="12" {} path d="M0 0V12" {}
-            }
-            pattern #half width="12" height="12" patternUnits="userSpaceOnUse" patternTransform="rotate(45)" {
                 rect width="12" height="12" {} path d="M0 0V12" {}
             }
         }

@@ -14,6 +14,13 @@ pub(super) fn show(view: &View<'_>) -> Markup {
         .map(|chosen| chosen.dated(locale, view.day))
         .unwrap_or_default();
     let wait = view.params.moving.is_none().then(|| locale.t("wait-join"));
+    let mut desks: Vec<_> = view.desks().filter(|(desk, _)| view.fits(desk)).collect();
+    desks.sort_by_cached_key(|(desk, cells)| match view.state(desk, cells) {
+        DeskState::Mine | DeskState::Present => 0,
+        DeskState::Free => 1,
+        DeskState::Partly => 2,
+        _ => 3,
+    });
     html! {
         div.scroll {
             table.desks data-book=(locale.t(verb(view))) data-part=(locale.t("book-part")) data-wait=[wait] {
@@ -27,7 +34,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
                     th scope="col" { span.vh { (locale.t("action")) } }
                 } }
                 tbody {
-                    @for (desk, cells) in view.desks().filter(|(desk, _)| view.fits(desk)) {
+                    @for (desk, cells) in desks {
                         @let state = view.state(desk, cells);
                         tr id=(desk.id) class={ "row " (state.name()) } {
                             th scope="row" { (desk.label) }

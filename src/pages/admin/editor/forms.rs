@@ -10,8 +10,8 @@ use mesto_booking::{
     spaces::{
         desk_kind::{MAX_CAPACITY, MIN_DESK_SIDE},
         layout::{
-            Desk, DeskKind, FloorDesk, FloorDraft, HallDraft, MAX_FEATURES, MAX_PLAN_SIDE,
-            MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, Point, Size, ZoneDraft, ZoneRules,
+            Desk, DeskKind, FloorDesk, FloorDraft, HallDraft, MAX_FEATURES, MAX_PLAN_SIDE, Point,
+            Size, ZoneDraft, ZoneRules,
         },
     },
 };
@@ -24,9 +24,8 @@ use crate::{
         context::AdminContext,
         editor_tools::{kind_options, slot_options},
         form_problem,
-        inputs::{Draft, FormField, choice, error_summary, number, require_valid},
+        inputs::{Draft, FormField, choice, error_summary, number},
         layout::{Section, page},
-        write_and_redirect,
     },
     shared::{
         calls::{read, write},
@@ -76,30 +75,6 @@ pub(crate) async fn save_desk(
     }
 }
 
-/// Sets the slot length of a zone.
-pub(crate) async fn save_zone(
-    admin_ctx: AdminContext,
-    Path((space, hall, zone)): Path<(String, String, String)>,
-    form: Form,
-) -> PageResult {
-    let AdminContext { ctx, admin, .. } = &admin_ctx;
-    let service = ctx.service();
-    let found = read(|consistency| service.floor(admin, consistency, &space, &hall)).await?;
-    let floor = &found.indexed.value;
-    let mut wrong = Vec::new();
-    let range = MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES;
-    let minutes = number(&form, "slot_minutes", range, &mut wrong);
-    require_valid(wrong)?;
-    let mut draft = draft_of(floor, Vec::new());
-    let mut zones = draft.hall.zones.iter_mut();
-    let zone = zones.find(|own| own.id.is_some_and(|id| id.to_string() == zone));
-    zone.ok_or(Failure::NotFound("zone"))?.rules.slot_minutes = Added(Some(minutes));
-    let (keyed, at) = (form.write(), (space.as_str(), Some(hall.as_str())));
-    let version = Some(floor.hall.version);
-    let call = || service.put_floor(admin, &keyed, at, draft.clone(), version);
-    write_and_redirect(ctx, &form, saved_path(&space, &hall), call).await
-}
-
 /// The link that adds a desk and, for browsers without scripts, a form for each zone.
 pub(super) fn below_table(ctx: &PageContext, space: &str, floor: &Floor) -> Markup {
     let locale = &ctx.locale;
@@ -138,7 +113,7 @@ fn find<'a>(floor: &'a Floor, name: &str) -> Result<Option<&'a Desk>, Failure> {
 }
 
 /// The hall as it is, with these desks to save.
-fn draft_of(floor: &Floor, desks: Vec<FloorDesk>) -> FloorDraft {
+pub(in crate::admin) fn draft_of(floor: &Floor, desks: Vec<FloorDesk>) -> FloorDraft {
     let zones = floor.hall.zones.iter().map(|zone| ZoneDraft {
         id: Some(zone.id),
         name: zone.name.clone(),

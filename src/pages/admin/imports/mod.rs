@@ -3,6 +3,7 @@
 mod carried;
 pub(crate) mod exports;
 mod messages;
+mod plans;
 mod preview;
 mod report;
 mod stored;
@@ -248,6 +249,10 @@ pub(crate) async fn submit(
             return choose_file(&admin_ctx, &target, Some(refusal)).await;
         }
     };
+    let mut missing_plans = plans::missing(&admin_ctx, &table).await?;
+    if form.optional("create_plans").is_some() {
+        plans::create(&admin_ctx, std::mem::take(&mut missing_plans)).await?;
+    }
     // Nothing is imported under other choices than those whose numbers were shown.
     let choices = preview::choices(&table, &options);
     let is_confirmed = form.optional("confirm").is_some();
@@ -282,6 +287,7 @@ pub(crate) async fn submit(
         carried: blocking(move || carried::pack(&bytes)).await?,
         result,
         import: &import,
+        missing_plans,
         is_changed: is_confirmed && import.dry_run,
     };
     target.page(&admin_ctx, &preview.show(ctx), status).await

@@ -26,6 +26,7 @@ pub(super) struct Preview<'a> {
     pub result: Result<Outcome, ImportFailure>,
     /// The import was confirmed with other choices than were previewed.
     pub is_changed: bool,
+    pub missing_plans: Vec<mesto_booking::text::Name>,
 }
 
 pub(super) fn column_field(index: usize) -> String {
@@ -102,6 +103,7 @@ impl Preview<'_> {
         html! {
             @if self.is_changed { div.alert role="alert" { (locale.t("import-choices-changed")) } }
             p { (locale.t(if has_work { "import-not-yet" } else { "import-nothing-new" })) }
+            (super::plans::offer(ctx, &self.missing_plans))
             (outcome.numbers(locale))
             (stored::table(locale, self.target.kind, &report.preview))
             @if has_work {

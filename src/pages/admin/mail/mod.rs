@@ -150,7 +150,7 @@ async fn render(admin_ctx: &AdminContext, after: After<'_>) -> PageResult {
             }
             p.links.onward {
                 a href="/admin/setup" { (locale.t("setup-guide")) }
-                a href=(Section::Emails.path()) { (locale.t("mail-outbox")) }
+                a href="/admin/letters" { (locale.t("mail-outbox")) }
             }
         }
     };

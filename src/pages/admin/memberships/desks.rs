@@ -3,21 +3,25 @@
 use axum::extract::{Path, RawQuery};
 use maud::html;
 use mesto_api::problem::Problem;
-use mesto_booking::{accounts::account::User, spaces::layout::Desk};
+use mesto_booking::spaces::layout::Desk;
 use mesto_service::Failure;
 
 use crate::{
     PageResult,
+    admin::{bookings, people},
     admin::{
         context::AdminContext,
         form_problem,
-        inputs::{FormField, choice, error_summary},
+        inputs::{choice, error_summary},
         layout::{Section, page, success_banner},
     },
     shared::{
         calls::{read, write},
         form::Form,
-        layout::redirect,
+    },
+    shared::{
+        notice::Notice,
+        picker::{self, Picker},
     },
 };
 
@@ -47,18 +51,9 @@ async fn list_page(
     let (assigned, free): (Vec<_>, Vec<_>) = desks.partition(|(desk, _)| desk.owner().is_some());
     let desks: Vec<&Desk> = assigned.iter().map(|(desk, _)| *desk).collect();
     let owners = read(|consistency| service.owners(admin, consistency, &desks)).await?;
-    let email = |owner: &Option<User>| owner.as_ref().and_then(|owner| owner.email.clone());
     let action = format!("/admin/spaces/{}/assignments", whole.space.details.slug);
     let problem = sent.map(|(_, problem)| problem);
     let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
-    let owner_field = FormField {
-        name: "assigned_to",
-        label: locale.t("who-email"),
-        kind: "email",
-        value: typed("assigned_to"),
-        hint: None,
-        required: true,
-    };
     let options = free
         .into_iter()
         .map(|(desk, name)| (desk.id.to_string(), name));
@@ -71,11 +66,11 @@ async fn list_page(
         @if !assigned.is_empty() {
             div.scroll { table.list {
                 thead { tr {
-                    th scope="col" { (locale.t("desk")) } th scope="col" { (locale.t("email")) } th scope="col" { (locale.t("action")) }
+                    th scope="col" { (locale.t("desk")) } th scope="col" { (locale.t("who")) } th scope="col" { (locale.t("action")) }
                 } }
                 tbody { @for ((desk, name), owner) in assigned.iter().zip(&owners.indexed.value) { tr {
                     th scope="row" { (name) }
-                    td { @if let Some(email) = email(owner) { (email) } }
+                    td { @if let Some(owner) = owner { (people::link(ctx, owner)) } }
                     td { form method="post" action=(action) data-send {
                         (ctx.hidden_fields())
                         input type="hidden" name="desk" value=(desk.id);
@@ -90,7 +85,7 @@ async fn list_page(
             (error_summary(ctx, problem))
             div.columns {
                 (choice("desk", &locale.t("desk"), options, &typed("desk")))
-                (owner_field.show(ctx, problem))
+                (Picker { name: "assigned_to", label: locale.t("who"), value: &typed("assigned_to"), required: true }.show(ctx, problem))
             }
             p.hint { (locale.t("assignment-hint")) }
             button.main { (locale.t("assignment-new")) }
@@ -114,14 +109,86 @@ pub(crate) async fn assign(
         .text("desk")
         .parse()
         .map_err(|_| Failure::NotFound("desk"))?;
-    let (owner, keyed) = (
-        form.all("assigned_to").first().map(String::as_str),
-        form.write(),
-    );
-    let call = || ctx.service().assign_desk(admin, &keyed, desk, owner, None);
-    let Err(failure) = write(call).await.0 else {
-        return Ok(redirect(&format!("{}?done=saved", form.path()), Vec::new()));
+    let (service, locale) = (ctx.service(), &ctx.locale);
+    let assigned = async {
+        let staff = (*admin).into();
+        let before = read(|consistency| service.managed_space(&staff, consistency, &space))
+            .await?
+            .indexed
+            .value;
+        let before = before
+            .halls
+            .iter()
+            .flat_map(|(_, desks)| desks)
+            .find(|it| it.id == desk);
+        let before = before.ok_or(Failure::NotFound("desk"))?;
+        let owner = match form.all("assigned_to").first() {
+            Some(typed) => Some(picker::resolve(ctx, "assigned_to", typed).await?),
+            None => None,
+        };
+        let keyed = form.write();
+        let after = write(|| service.assign_desk(admin, &keyed, desk, owner.as_deref(), None))
+            .await
+            .0?
+            .value;
+        let desks = [before, &after];
+        let owners = read(|consistency| service.owners(admin, consistency, &desks))
+            .await?
+            .indexed
+            .value;
+        let name = owners
+            .iter()
+            .flatten()
+            .next_back()
+            .map(|user| people::name(ctx, user));
+        let with = [
+            ("name", name.unwrap_or_default().into()),
+            ("desk", after.label.to_string().into()),
+        ];
+        let mut text = locale.t_with(
+            if owner.is_some() {
+                "notice-assigned"
+            } else {
+                "notice-unassigned"
+            },
+            &with,
+        );
+        if owner.is_some() {
+            text.push_str(&others_at(&admin_ctx, &after).await?);
+        }
+        let old_owner = before.owner().map(|id| ("assigned_to", id.to_string()));
+        Ok(Notice::new(text).undo(
+            form.path().to_owned(),
+            old_owner.into_iter().chain([("desk", desk.to_string())]),
+        ))
     };
-    let problem = form_problem(failure, ctx, &form)?;
-    list_page(&admin_ctx, &space, None, Some((&form, &problem))).await
+    match assigned.await {
+        Ok(notice) => Ok(notice.at(ctx, form.path(), "")),
+        Err(failure) => {
+            let problem = form_problem(failure, ctx, &form)?;
+            list_page(&admin_ctx, &space, None, Some((&form, &problem))).await
+        }
+    }
+}
+
+/// A sentence about the next bookings that others keep at an assigned desk; empty if there are none.
+async fn others_at(admin_ctx: &AdminContext, desk: &Desk) -> Result<String, Failure> {
+    let mut kept = bookings::ahead(admin_ctx, desk.space, None, Some(desk.id)).await?;
+    kept.retain(|it| Some(it.shown.details.booking.user) != desk.owner());
+    if kept.is_empty() {
+        return Ok(String::new());
+    }
+    let list: Vec<_> = kept
+        .iter()
+        .take(3)
+        .map(|it| bookings::in_words(&admin_ctx.ctx, it))
+        .collect();
+    let with = [
+        ("count", kept.len().into()),
+        ("list", list.join("; ").into()),
+    ];
+    Ok(format!(
+        " {}",
+        admin_ctx.ctx.locale.t_with("notice-bookings-stay", &with)
+    ))
 }

@@ -6,7 +6,6 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{memberships::wire::plan::MembershipPlanChange, problem::Problem};
 use mesto_booking::{
-    accounts::account::User,
     memberships::plan::{MAX_HOURS_PER_MONTH, MembershipPlan},
     spaces::desk_kind::DeskKind,
 };
@@ -244,25 +243,4 @@ pub(crate) async fn delete(
     };
     let problem = form_problem(failure, ctx, &form)?;
     plan_page(&admin_ctx, &plan, None, Some(&problem)).await
-}
-
-/// The form in the user list that gives a user a plan.
-pub(in crate::admin) fn user_form(
-    ctx: &PageContext,
-    user: &User,
-    called: &str,
-    plans: &[MembershipPlan],
-) -> Markup {
-    let (locale, own) = (&ctx.locale, user.plan.0);
-    html! {
-        form method="post" action={ "/admin/users/" (user.id) } data-send {
-            (ctx.hidden_fields())
-            input type="hidden" name="version" value=(user.version);
-            select name="plan" aria-label={ (locale.t("membership-plan")) ": " (called) } {
-                option value="" selected[own.is_none()] { (locale.t("membership-no-plan")) }
-                @for plan in plans { option value=(plan.id) selected[own == Some(plan.id)] { (plan.name) } }
-            }
-            button.small aria-label={ (locale.t("membership-set")) ": " (called) } { (locale.t("membership-set")) }
-        }
-    }
 }

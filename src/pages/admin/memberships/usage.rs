@@ -18,7 +18,6 @@ use crate::{
     shared::{
         calls::{all_spaces, read},
         ignored_parameters::IgnoredParams,
-        links,
         locale::Locale,
     },
 };
@@ -70,7 +69,6 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let main = html! {
         div.page-head {
             h1 { (title) }
-            a.button.small href=(links::with_query("/admin/usage.csv", pairs.clone())) download { (locale.t("usage-download")) }
         }
         (imports::file_links(ctx, Subject::Usage, &pairs))
         form.filter method="get" action="/admin/usage" {
@@ -92,7 +90,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         }
         p.hint { (locale.t("usage-hint")) }
     };
-    Ok(page(ctx, Section::Plans, locale.t("usage"), &main)
+    Ok(page(ctx, Section::Usage, locale.t("usage"), &main)
         .at_index(found.indexed.index, found.stale)
         .show(ctx))
 }

@@ -4,11 +4,12 @@ use axum::{extract::RawQuery, http::StatusCode};
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::{
-    spaces::layout::{Desk, DeskKind, Hall, MAX_DESKS_PER_HALL},
+    branding::image::ImageInfo,
+    spaces::layout::{Desk, DeskKind, Hall, MAX_DESKS_PER_HALL, MAX_PLAN_SIDE},
     text::{Label, Name},
 };
 use mesto_service::{
-    Failure, FieldError,
+    Failure, FieldError, Write,
     imports::file::{DeskRow, Kind},
     limits::IMAGE_FILE_BYTES,
     spaces::layout::WholeSpace,
@@ -20,6 +21,7 @@ use crate::{
     PageResult,
     admin::{
         context::AdminContext,
+        editor::forms::draft_of,
         form_problem,
         imports::Target,
         inputs::{FormField, error_summary, number, require_valid},
@@ -267,6 +269,45 @@ async fn add_hall(admin_ctx: &AdminContext, form: &Form, space: &str) -> Result<
     }
 }
 
+/// Enlarges a hall to the proportions of its picture, so that no desk stands beside the picture. With `spread`, the desks move
+/// apart to fill it.
+async fn take_shape(
+    admin_ctx: &AdminContext,
+    (space, hall): (&str, &str),
+    image: &ImageInfo,
+    spread: bool,
+) -> Result<(), Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let floor = read(|consistency| ctx.service().floor(admin, consistency, space, hall));
+    let floor = floor.await?.indexed.value;
+    let scaled = |value: u16, by: u32, per: u32| {
+        let scaled = u64::from(value) * u64::from(by) / u64::from(per);
+        u16::try_from(scaled).map_or(MAX_PLAN_SIDE, |it| it.min(MAX_PLAN_SIDE))
+    };
+    let old = &floor.hall.plan;
+    let width = scaled(old.height, image.width, image.height).max(old.width);
+    let height = scaled(old.width, image.height, image.width).max(old.height);
+    let desks = floor
+        .desks
+        .iter()
+        .filter(|_| spread && floor.hall.zones.is_empty());
+    let desks = desks.map(|desk| {
+        let mut draft = desk.to_draft().in_zone(None);
+        draft.at.x = scaled(draft.at.x, width.into(), old.width.into());
+        draft.at.y = scaled(draft.at.y, height.into(), old.height.into());
+        draft
+    });
+    let mut draft = draft_of(&floor, desks.collect());
+    (draft.hall.plan.width, draft.hall.plan.height) = (width, height);
+    let (unkeyed, version) = (Write::unkeyed(&ctx.context), Some(floor.hall.version));
+    let place = (space, Some(hall));
+    let call = || {
+        ctx.service()
+            .put_floor(admin, &unkeyed, place, draft.clone(), version)
+    };
+    write(call).await.0.map(drop)
+}
+
 /// Adds a hall, or with the field `hall` only gives an existing one its picture.
 pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTES>) -> PageResult {
     let AdminContext { ctx, admin, .. } = &admin_ctx;
@@ -288,7 +329,9 @@ pub(crate) async fn save(admin_ctx: AdminContext, upload: Upload<IMAGE_FILE_BYTE
         if let Some(file) = upload.file("image") {
             let (keyed, place) = (form.write(), (space.as_str(), hall.as_str()));
             let call = || service.put_hall_image(admin, &keyed, place, file.bytes.clone());
-            write(call).await.0?;
+            let (_, image) = write(call).await.0?.value;
+            let is_new = form.optional("hall").is_none();
+            take_shape(&admin_ctx, place, &image, is_new).await?;
         }
         let floor = read(|consistency| service.floor(admin, consistency, &space, &hall));
         Ok(floor.await?.indexed.value.hall.id)

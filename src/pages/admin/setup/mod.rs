@@ -2,6 +2,7 @@
 //!
 //! A step is done when the state shows its result, so every step can be skipped, repeated, or done on another page.
 
+pub(crate) mod access;
 pub(crate) mod brand;
 pub(crate) mod halls;
 pub(crate) mod space;
@@ -42,15 +43,17 @@ pub(super) enum Step {
     Halls,
     Members,
     Bookings,
+    Access,
 }
 
 impl Step {
-    const ALL: [Self; 5] = [
+    const ALL: [Self; 6] = [
         Self::Brand,
         Self::Space,
         Self::Halls,
         Self::Members,
         Self::Bookings,
+        Self::Access,
     ];
 
     /// The end of its path, and the messages of its title and its summary.
@@ -61,6 +64,7 @@ impl Step {
             Self::Halls => ("halls", "setup-halls", "setup-halls-summary"),
             Self::Members => ("members", "files-members", "setup-members-summary"),
             Self::Bookings => ("bookings", "files-bookings", "setup-bookings-summary"),
+            Self::Access => ("access", "setup-access", "setup-access-summary"),
         }
     }
 
@@ -94,13 +98,16 @@ fn space_in(query: Option<&str>) -> String {
 struct Progress {
     branding: Branding,
     totals: Totals,
+    has_settings: bool,
 }
 
 impl Progress {
     async fn read(admin_ctx: &AdminContext) -> Result<Self, Failure> {
         let (service, admin) = (admin_ctx.ctx.service(), &admin_ctx.admin);
         let totals = read(|consistency| service.setup_totals(admin, consistency)).await?;
+        let settings = read(|consistency| service.settings(admin, consistency)).await?;
         Ok(Self {
+            has_settings: settings.indexed.value.version > 0,
             totals: totals.indexed.value,
             branding: service.local_branding(),
         })
@@ -114,6 +121,7 @@ impl Progress {
             // One account is the administrator's own.
             Step::Members => self.totals.users > 1,
             Step::Bookings => self.totals.bookings > 0,
+            Step::Access => self.has_settings,
         }
     }
 

@@ -1,6 +1,10 @@
-//! Today, the front desk's live screen: who is expected and who has come, with a search and the floor plans.
+//! Today, the front desk's live screen: who is late and who is due, the plan with names, the rooms and the walk-in form.
+//!
+//! The page shows one hall and the start of each list, so that its size does not grow with the space.
 
+mod lists;
 mod plan;
+mod rooms;
 mod walk_in;
 
 use axum::{
@@ -11,110 +15,193 @@ use axum::{
 };
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::spaces::layout::Space;
+use mesto_booking::spaces::{calendar::LocalDate, layout::Space};
 use mesto_service::{
     Failure,
+    accounts::directory::Suggestion,
     bookings::{
         booking_list::Listed,
         today::{Attendance, Today},
     },
-    text::Search,
+    text::{PersonSearch, Search},
 };
 use serde_json::json;
 
-pub(super) use self::walk_in::seat_walk_in;
+pub(super) use self::{lists::Group, walk_in::seat_walk_in};
 use super::{
-    bookings::{occupant_name, who},
-    cancel::{self, and_done, return_page},
     context::StaffContext,
-    inputs::choice,
-    layout::{Section, page, success_banner},
-    write_and_redirect,
+    layout::{Section, page, sees_members, space_tabs},
+    undo::{self, Action},
 };
 use crate::{
-    PageResult,
+    PageError, PageResult,
     bookings::guests,
     shared::{
-        calls::{Read, read},
+        calls::{Read, read, write},
         context::PageContext,
+        date_bar, dates, empty,
         form::Form,
         ignored_parameters::IgnoredParams,
+        layout::icon,
         links,
     },
     spaces::booking_id,
 };
 
-const PATH: &str = "/admin/today";
-/// The longest search, in characters: an address fits.
-const SEARCH_CHARS_MAX: usize = 254;
+pub(super) const PATH: &str = "/admin/today";
+/// The most members without a booking that a search shows.
+const OTHERS_MAX: usize = 10;
 
-/// The lists, in order, each with its id in the page and its message.
-const LISTS: [(Attendance, &str); 5] = [
-    (Attendance::Expected, "today-expected"),
-    (Attendance::Arrived, "today-arrived"),
-    (Attendance::Held, "today-held"),
-    (Attendance::NoShow, "today-no-show"),
-    (Attendance::Ended, "today-ended"),
-];
+#[derive(Debug, Clone, Default)]
+struct Params {
+    space: String,
+    /// `None` is today, and stays so over midnight.
+    date: Option<LocalDate>,
+    q: String,
+    hall: String,
+    /// The list that is shown whole.
+    list: String,
+}
 
-/// Today in a space, as one search shows it.
+impl Params {
+    fn parse(query: &str) -> Result<Self, Failure> {
+        let value = |name| links::parameter(query, name).unwrap_or_default();
+        if value("q").chars().count() > PersonSearch::MAX_CHARS {
+            let why = format!("must be at most {} characters", PersonSearch::MAX_CHARS);
+            return Err(Failure::field("/q", "too_long", why));
+        }
+        Ok(Self {
+            space: value("space"),
+            date: value("date").parse().ok(),
+            q: value("q"),
+            hall: value("hall"),
+            list: value("list"),
+        })
+    }
+
+    fn url(&self) -> String {
+        let date = self.date.map(|date| date.to_string()).unwrap_or_default();
+        let Self {
+            space,
+            q,
+            hall,
+            list,
+            ..
+        } = self.clone();
+        links::with_given(
+            PATH,
+            [
+                ("space", space),
+                ("date", date),
+                ("q", q),
+                ("hall", hall),
+                ("list", list),
+            ],
+        )
+    }
+}
+
+/// A day in a space, as one search shows it.
 struct Screen<'a> {
     ctx: &'a PageContext,
-    today: &'a Today,
-    typed: &'a str,
+    today: Today,
+    params: Params,
     search: Search,
+    /// The members whom the search finds, and who have no booking on that day.
+    others: Vec<Suggestion>,
+}
+
+async fn read_screen(
+    staff_ctx: &StaffContext,
+    mut params: Params,
+) -> Result<Read<Screen<'_>>, Failure> {
+    let StaffContext { ctx, caller, .. } = staff_ctx;
+    let service = ctx.service();
+    let Read { indexed, stale } =
+        read(|consistency| service.today(caller, consistency, &params.space, params.date)).await?;
+    let today = indexed.value;
+    params.space = today.space.details.slug.to_string();
+    params.date = params.date.filter(|date| *date != today.today);
+    let (words, mut others) = (PersonSearch::new(&params.q), Vec::new());
+    if !words.is_empty() && sees_members(ctx) {
+        others =
+            read(|consistency| service.suggest_people(caller, consistency, &words, OTHERS_MAX))
+                .await?
+                .indexed
+                .value;
+        others.retain(|person| {
+            today
+                .bookings
+                .iter()
+                .all(|it| it.shown.details.booking.occupant() != person.id)
+        });
+    }
+    let value = Screen {
+        ctx,
+        search: Search::new(&params.q),
+        today,
+        params,
+        others,
+    };
+    // The rows' forms lead back to this search, also when a script has asked for them.
+    ctx.set_return_page(&value.params.url());
+    let indexed = mesto_service::Indexed {
+        value,
+        index: indexed.index,
+    };
+    Ok(Read { indexed, stale })
 }
 
 pub(super) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> PageResult {
-    let query = query.unwrap_or_default();
-    let space = links::parameter(&query, "space").unwrap_or_default();
-    whole_page(&staff_ctx, &space, &query, None).await
+    whole_page(&staff_ctx, Params::parse(&query.unwrap_or_default())?, None).await
 }
 
-/// The page of the space that is `wanted`, or of the first. `sent` is a walk-in who was refused.
+/// The space in use that has this slug or id, or else the first.
+pub(super) fn space_named<'a>(
+    spaces: &'a [Space],
+    name: &str,
+    ignored: &mut IgnoredParams,
+) -> Option<&'a Space> {
+    let mut in_use = spaces.iter().filter(|space| !space.is_archived());
+    let is_it =
+        |space: &&Space| space.details.slug.as_str() == name || space.id.to_string() == name;
+    ignored
+        .known("space", name, in_use.clone().find(is_it))
+        .or(in_use.next())
+}
+
+/// `sent` is a walk-in who was refused.
 async fn whole_page(
     staff_ctx: &StaffContext,
-    wanted: &str,
-    query: &str,
+    mut params: Params,
     sent: Option<(&Form, &Problem)>,
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
-    let (locale, mut spaces) = (&ctx.locale, staff_ctx.spaces().await?);
-    spaces.retain(|space| !space.is_archived());
-    let title = locale.t("admin-today");
-    let is_it =
-        |space: &&Space| space.details.slug.as_str() == wanted || space.id.to_string() == wanted;
+    let (locale, spaces) = (&ctx.locale, staff_ctx.spaces().await?);
     let mut ignored = IgnoredParams::default();
-    let named = ignored.known("space", wanted, spaces.iter().find(is_it));
-    let Some(space) = named.or(spaces.first()) else {
-        let main = html! { h1 { (title) } (crate::shared::empty::no_spaces(ctx)) };
-        return Ok(page(ctx, Section::Today, title, &main).show(ctx));
+    let Some(space) = space_named(&spaces, &params.space, &mut ignored) else {
+        let main = html! { h1 { (locale.t("admin-today")) } (empty::no_spaces(ctx)) };
+        return Ok(page(ctx, Section::Today, locale.t("admin-today"), &main).show(ctx));
     };
     let slug = space.details.slug.as_str();
-    let Read { indexed, stale } = read_today(staff_ctx, slug).await?;
-    let typed = search_in(query)?;
-    let screen = Screen::new(ctx, &indexed.value, &typed);
-    let names = spaces
-        .iter()
-        .map(|it| (it.details.slug.to_string(), it.details.name.to_string()));
+    params.space = slug.to_owned();
+    let Read { indexed, stale } = read_screen(staff_ctx, params).await?;
+    let (screen, today) = (&indexed.value, &indexed.value.today);
+    let title = date_bar::near(ctx, today.date, today.today);
     let main = html! {
-        (success_banner(ctx, Some(query)))
         div.find.today data-space=(slug) data-index=(indexed.index) data-path=(PATH) {
             div.page-head {
-                h1 { (title) " " small { (space.details.name) ", " (locale.date(screen.today.date)) } }
+                h1 { (title) " " small { (space.details.name) ", " (locale.date(today.date)) } }
+                (space_tabs(ctx, &spaces, space.id, |slug| links::with_query(PATH, [("space", slug.to_owned())])))
                 p.links {
-                    a href={ "/admin/spaces/" (slug) "/book" } { (locale.t("book-for")) }
+                    a href=(screen.book_url(None)) { (locale.t("book-for")) }
                     (guests::link(ctx, space, None, None))
                 }
             }
             (ignored.show(locale))
-            @if screen.today.halls.is_empty() { (crate::shared::empty::no_desks(ctx, slug)) } @else { (walk_in::form(&screen, sent)) }
-            form.filter #today-search method="get" action=(PATH) role="search" {
-                @if spaces.len() > 1 { (choice("space", &locale.t("space"), names, slug)) }
-                @else { input type="hidden" name="space" value=(slug); }
-                label.field.search { span { (locale.t("today-search")) } input type="search" name="q" value=(typed) maxlength=(SEARCH_CHARS_MAX) autocomplete="off"; }
-                button { (locale.t("show")) }
-            }
+            div.today-bar { (screen.search_form()) (screen.days()) }
+            @if today.halls.is_empty() { (empty::no_desks(ctx, slug)) }
+            @else if today.date == today.today { (walk_in::form(screen, sent)) }
             div #today-live { (screen.live()) }
         }
     };
@@ -126,32 +213,14 @@ async fn whole_page(
         .show(ctx))
 }
 
-async fn read_today(staff_ctx: &StaffContext, space: &str) -> Result<Read<Today>, Failure> {
-    let service = staff_ctx.ctx.service();
-    read(|consistency| service.today(&staff_ctx.caller, consistency, space)).await
-}
-
-fn search_in(query: &str) -> Result<String, Failure> {
-    let typed = links::parameter(query, "q").unwrap_or_default();
-    if typed.chars().count() > SEARCH_CHARS_MAX {
-        let why = format!("must be at most {SEARCH_CHARS_MAX} characters");
-        return Err(Failure::field("/q", "too_long", why));
-    }
-    Ok(typed)
-}
-
 /// The parts of the page that change, for its script.
 pub(super) async fn live(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> PageResult {
-    let query = query.unwrap_or_default();
-    let space = links::parameter(&query, "space").unwrap_or_default();
-    let Read { indexed, .. } = read_today(&staff_ctx, &space).await?;
-    let typed = search_in(&query)?;
-    let screen = Screen::new(&staff_ctx.ctx, &indexed.value, &typed);
-    screen.ctx.set_return_page(&screen.url());
+    let Read { indexed, .. } =
+        read_screen(&staff_ctx, Params::parse(&query.unwrap_or_default())?).await?;
     let body = json!({
         "index": indexed.index,
-        "live": screen.live().0,
-        "places": walk_in::places(&screen, &|_| String::new()).0,
+        "live": indexed.value.live().0,
+        "places": walk_in::places(&indexed.value, &|_| String::new()).0,
     });
     Ok(([(header::CACHE_CONTROL, "no-store")], Json(body)).into_response())
 }
@@ -164,95 +233,74 @@ pub(super) async fn record_arrival(
 ) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let (id, keyed) = (booking_id(&id)?, form.write());
-    let back = and_done(return_page(&form.text("back")), "arrived");
-    let call = || ctx.service().record_arrival(caller, &keyed, id);
-    write_and_redirect(ctx, &form, back, call).await
+    let arrived = write(|| ctx.service().record_arrival(caller, &keyed, id))
+        .await
+        .0;
+    let arrived = arrived.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    Ok(undo::notice(&staff_ctx, Action::CheckIn, arrived.value)?.back(ctx, PATH, ""))
 }
 
-/// The page of a space, without a search.
-fn url_of(space: &str) -> String {
-    links::with_query(PATH, [("space", space.to_owned())])
-}
-
-impl<'a> Screen<'a> {
-    fn new(ctx: &'a PageContext, today: &'a Today, typed: &'a str) -> Self {
-        let search = Search::new(typed);
-        Self {
-            ctx,
-            today,
-            typed,
-            search,
-        }
-    }
-
-    fn url(&self) -> String {
-        url_of(self.today.space.details.slug.as_str())
-    }
-
+impl Screen<'_> {
     fn attendance(&self, listed: &Listed) -> Attendance {
         Attendance::of(&listed.shown.details.booking, self.today.now)
     }
 
-    /// The counts, the lists and the plans.
-    fn live(&self) -> Markup {
-        let locale = &self.ctx.locale;
-        let found = self
-            .today
-            .bookings
-            .iter()
-            .filter(|it| it.is_found_by(&self.search));
-        let found: Vec<&Listed> = found.collect();
-        let lists = LISTS.map(|(attendance, id)| {
-            let own = found.iter().filter(|it| self.attendance(it) == attendance);
-            (id, own.copied().collect::<Vec<_>>())
-        });
+    /// This screen with some parameters changed.
+    fn link(&self, change: impl FnOnce(&mut Params)) -> String {
+        let mut params = self.params.clone();
+        change(&mut params);
+        params.url()
+    }
+
+    /// The form that books for a member on this day.
+    fn book_url(&self, user: Option<String>) -> String {
+        let date = self.params.date.map(|date| date.to_string());
+        let path = format!("/admin/spaces/{}/book", self.params.space);
+        links::with_given(
+            &path,
+            [
+                ("user", user.unwrap_or_default()),
+                ("date", date.unwrap_or_default()),
+            ],
+        )
+    }
+
+    fn search_form(&self) -> Markup {
+        let (locale, params) = (&self.ctx.locale, &self.params);
         html! {
-            dl.strip { @for (id, list) in &lists { div { dt { (locale.t(id)) } dd { (list.len()) } } } }
-            @if !self.today.complete { p.alert { (locale.t("today-incomplete")) } }
-            @if found.is_empty() { p.lead { (locale.t(if self.typed.is_empty() { "today-nobody" } else { "today-no-match" })) } }
-            @for (id, list) in lists.iter().filter(|(_, list)| !list.is_empty()) {
-                section id=(id) {
-                    h2 { (locale.t(id)) }
-                    div.scroll { table.list {
-                        thead { tr { @for id in ["today-who", "desk", "when", "action"] { th scope="col" { (locale.t(id)) } } } }
-                        tbody { @for listed in list { (self.row(listed)) } }
-                    } }
+            form.filter.compact #today-search method="get" action=(PATH) role="search" aria-label=(locale.t("today-search")) {
+                input type="hidden" name="space" value=(params.space);
+                @if let Some(date) = params.date { input type="hidden" name="date" value=(date); }
+                @if !params.hall.is_empty() { input type="hidden" name="hall" value=(params.hall); }
+                @if !params.list.is_empty() { input type="hidden" name="list" value=(params.list); }
+                label.field.search { span.vh { (locale.t("today-search")) }
+                    input type="search" name="q" value=(params.q) placeholder=(locale.t("today-search")) maxlength=(PersonSearch::MAX_CHARS) autocomplete="off";
                 }
+                button.show { (locale.t("show")) }
             }
-            (plan::halls(self))
         }
     }
 
-    fn row(&self, listed: &Listed) -> Markup {
-        let (ctx, locale) = (self.ctx, &self.ctx.locale);
-        let details = &listed.shown.details;
-        let (booking, zone) = (&details.booking, &details.time_zone);
-        let attendance = self.attendance(listed);
-        let is_awaited = matches!(attendance, Attendance::Expected | Attendance::Held);
-        let note = match (booking.checked_in_at, booking.hold, booking.check_in) {
-            (Some(at), ..) => Some(("today-arrived-at", at)),
-            (_, Some(hold), _) => Some(("today-held-until", hold.until)),
-            (.., Some(window)) if is_awaited => Some(("today-check-in-by", window.ends())),
-            _ => None,
+    fn days(&self) -> Markup {
+        let (ctx, Today { date, today, .. }) = (self.ctx, &self.today);
+        let on = |from: LocalDate, days| {
+            self.link(|params| params.date = dates::plus_days(from, days).filter(|it| it != today))
         };
-        let note =
-            note.map(|(id, at)| locale.t_with(id, &[("time", locale.time(at, zone).into())]));
         html! {
-            tr id=(booking.id) {
-                th scope="row" { (who(ctx, listed)) }
-                td { a href={ "/bookings/" (booking.id) } { (details.desk_label) } }
-                td { (locale.span(booking.interval, zone)) @if let Some(note) = note { br; span.fine { (note) } } }
-                td { div.row-do {
-                    @if is_awaited {
-                        form method="post" action={ "/admin/bookings/" (booking.id) "/arrival" } data-send {
-                            (ctx.hidden_fields())
-                            input type="hidden" name="back" value=(self.url());
-                            button.small.main aria-label={ (locale.t("today-check-in")) ": " (occupant_name(ctx, listed)) } { (locale.t("today-check-in")) }
-                        }
-                    }
-                    @if booking.interval.starts() > self.today.now { (cancel::link(ctx, listed, &self.url())) }
-                } }
+            nav.tabs aria-label=(ctx.locale.t("date")) {
+                a href=(on(*date, -1)) aria-label=(ctx.locale.t("day-before")) { (icon("left")) }
+                @for (days, id) in [(0, "date-today"), (1, "date-tomorrow")] {
+                    a href=(on(*today, days)) aria-current=[(dates::days_between(*today, *date) == Some(days)).then_some("date")] { (ctx.locale.t(id)) }
+                }
+                a href=(on(*date, 1)) aria-label=(ctx.locale.t("day-after")) { (icon("right")) }
             }
+        }
+    }
+
+    fn live(&self) -> Markup {
+        html! {
+            div.today-lists { (lists::show(self)) }
+            div.today-places { (plan::show(self)) (rooms::show(self)) }
         }
     }
 }

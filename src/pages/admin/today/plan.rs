@@ -1,9 +1,9 @@
-//! The floor plans on the Today page, with the names of the people at the desks.
+//! The floor plan on the Today page, with the names of the people at the desks.
 
 use std::collections::BTreeMap;
 
 use maud::{Markup, html};
-use mesto_booking::ids::DeskId;
+use mesto_booking::{ids::DeskId, spaces::layout::DeskKind};
 use mesto_service::bookings::{
     booking_list::Listed,
     today::{Attendance, TodayDesk},
@@ -12,35 +12,64 @@ use mesto_service::bookings::{
 use super::Screen;
 use crate::{
     admin::bookings::occupant_name,
-    spaces::{DeskState, Drawing, DrawnDesk, draw},
+    spaces::{DeskState, Drawing, DrawnDesk, draw_names},
 };
 
-pub(super) fn halls(screen: &Screen<'_>) -> Markup {
-    let locale = &screen.ctx.locale;
+/// The most characters of a name that fit on a desk.
+const NAME_CHARS_MAX: usize = 9;
+
+pub(super) fn show(screen: &Screen<'_>) -> Markup {
+    let (locale, halls) = (&screen.ctx.locale, &screen.today.halls);
     // Each desk shows its present or next booking among those that the search finds.
     let mut next: BTreeMap<DeskId, &Listed> = BTreeMap::new();
-    for listed in &screen.today.bookings {
-        let is_over = matches!(
-            screen.attendance(listed),
+    let is_over = |it: &&Listed| {
+        matches!(
+            screen.attendance(it),
             Attendance::NoShow | Attendance::Ended
-        );
-        if !is_over && listed.is_found_by(&screen.search) {
-            next.entry(listed.shown.details.booking.desk)
-                .or_insert(listed);
-        }
+        )
+    };
+    for listed in screen
+        .today
+        .bookings
+        .iter()
+        .filter(|it| !is_over(it) && it.is_found_by(&screen.search))
+    {
+        next.entry(listed.shown.details.booking.desk)
+            .or_insert(listed);
     }
+    let having = |has: &dyn Fn(&TodayDesk) -> bool| {
+        halls
+            .iter()
+            .filter(|(_, desks)| desks.iter().any(has))
+            .min_by_key(|(hall, _)| hall.id)
+    };
+    let named = halls
+        .iter()
+        .find(|(hall, _)| hall.id.to_string() == screen.params.hall);
+    let of_search = having(&|it| !screen.params.q.is_empty() && next.contains_key(&it.desk.id));
+    let Some((hall, desks)) = named
+        .or(of_search)
+        .or(having(&|it| it.desk.kind() == DeskKind::Desk))
+        .or(halls.first())
+    else {
+        return html! {};
+    };
+    let spots = desks
+        .iter()
+        .map(|desk| spot(screen, desk, next.get(&desk.desk.id).copied()));
+    let label = locale.t_with("plan-label", &[("hall", hall.name.to_string().into())]);
     html! {
-        @for (hall, desks) in &screen.today.halls {
-            @let spots = desks.iter().map(|desk| spot(screen, desk, next.get(&desk.desk.id).copied()));
-            @let label = locale.t_with("plan-label", &[("hall", hall.name.to_string().into())]);
-            section {
-                h2 { (hall.name) }
-                div.plan id=(hall.id) tabindex="0" role="region" aria-label=(label) {
-                    (draw(&Drawing { hall, spots: spots.collect(), label: label.clone(), live: false }))
+        div.today-plan-head {
+            nav.tabs aria-label=(locale.t("halls")) {
+                @for (other, _) in halls {
+                    a href=(screen.link(|params| params.hall = other.id.to_string())) aria-current=[(other.id == hall.id).then_some("true")] { (other.name) }
                 }
             }
+            ul.key { @for (state, id) in [("free", "state-free"), ("partly", "today-expected"), ("taken", "today-arrived"), ("mine", "today-assigned")] { li class=(state) { (locale.t(id)) } } }
         }
-        @if !screen.today.halls.is_empty() { p.hint { (locale.t("today-plan-hint")) } }
+        div.plan id=(hall.id) data-keep-scroll data-zoom tabindex="0" role="region" aria-label=(label) {
+            (draw_names(&Drawing { hall, spots: spots.collect(), label: label.clone(), live: false }))
+        }
     }
 }
 
@@ -49,18 +78,43 @@ fn spot<'a>(screen: &Screen<'_>, desk: &'a TodayDesk, next: Option<&Listed>) -> 
         Some(Attendance::Arrived) => DeskState::Taken,
         Some(_) => DeskState::Partly,
         None if desk.is_blocked => DeskState::Blocked,
+        None if desk.kept_for.is_some() => DeskState::Mine,
         None => DeskState::Free,
     };
+    let name = next
+        .map(|listed| occupant_name(screen.ctx, listed))
+        .or(desk.kept_for.clone());
+    let is_found = next.is_some()
+        || desk
+            .kept_for
+            .as_ref()
+            .is_some_and(|name| screen.search.matches(&[name]));
     DrawnDesk {
         desk: &desk.desk,
         state,
         cells: String::new(),
         link: None,
         when: None,
-        description: String::new(),
         times: String::new(),
-        person: next.map(|listed| crate::spaces::shortened(&occupant_name(screen.ctx, listed))),
-        dim: next.is_none() && !screen.typed.is_empty(),
+        person: name.as_deref().map(short_name),
+        description: name.unwrap_or_default(),
+        dim: !is_found && !screen.params.q.is_empty(),
         selected: false,
+    }
+}
+
+/// "Kate K." for Kate Kim.
+fn short_name(name: &str) -> String {
+    let mut words = name.split([' ', '@']);
+    let first = words.next().unwrap_or_default();
+    let initial = words
+        .next_back()
+        .and_then(|word| word.chars().next())
+        .filter(|_| !name.contains('@'));
+    match initial {
+        Some(initial) if first.chars().count() + 3 <= NAME_CHARS_MAX => {
+            format!("{first} {initial}.")
+        }
+        _ => first.chars().take(NAME_CHARS_MAX).collect(),
     }
 }

@@ -7,18 +7,22 @@ use mesto_api::{bookings::wire::booking::BookingRequest, problem::Problem};
 use mesto_booking::{Instant, Interval, spaces::layout::DeskKind};
 use mesto_service::bookings::today::TodayDesk;
 
-use super::{PATH, Screen, url_of, whole_page};
+use super::{PATH, Params, Screen, whole_page};
 use crate::{
     PageResult,
     admin::{
-        cancel::and_done,
+        book_for::picked,
         context::StaffContext,
         form_problem,
         inputs::{choice, error_summary},
+        undo::{self, Action},
     },
     bookings::guests::{guest_inputs, info_of},
-    shared::{calls::write, form::Form, layout::redirect, links},
+    shared::{calls::write, form::Form, links, picker::Picker},
 };
+
+/// The most desks that the form offers; the best come first.
+const DESKS_MAX: usize = 200;
 
 /// The browser submits this form without a script, so a refusal is a separate page, whose script keeps it live.
 pub(super) fn form(screen: &Screen<'_>, sent: Option<(&Form, &Problem)>) -> Markup {
@@ -26,13 +30,14 @@ pub(super) fn form(screen: &Screen<'_>, sent: Option<(&Form, &Problem)>) -> Mark
     let problem = sent.map(|(_, problem)| problem);
     let value = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
     html! {
-        form.card #walk-in method="post" action=(PATH) {
-            h2 { (locale.t("walk-in")) }
+        form.card #walk-in method="post" action=(PATH) data-keep-place aria-labelledby="walk-in-title" {
+            h2.vh #walk-in-title { (locale.t("walk-in")) }
             (ctx.hidden_fields())
             input type="hidden" name="space" value=(screen.today.space.details.slug);
             (error_summary(ctx, problem))
             div.walk-in {
                 (guest_inputs(ctx, &value, problem))
+                (Picker { name: "host", label: locale.t("walk-in-host"), value: &value("host"), required: false }.show(ctx, problem))
                 div #walk-in-places { (places(screen, &value)) }
             }
         }
@@ -62,6 +67,7 @@ pub(super) fn places(screen: &Screen<'_>, value: &dyn Fn(&str) -> String) -> Mar
             std::cmp::Reverse(span.ends()),
         )
     });
+    free.truncate(DESKS_MAX);
     let desks = free.iter().map(|(hall, TodayDesk { desk, .. }, span)| {
         let [from, to] = [span.starts(), span.ends()].map(links::instant);
         let word = format!(
@@ -89,6 +95,7 @@ pub(super) fn places(screen: &Screen<'_>, value: &dyn Fn(&str) -> String) -> Mar
 
 pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageResult {
     let StaffContext { ctx, caller, .. } = &staff_ctx;
+    let space = form.text("space");
     let seated = async {
         let info = info_of(&form)?;
         let place = form.text("place");
@@ -99,17 +106,27 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
             ends_at: form.optional("ends_at").or(parts.next()),
             ..BookingRequest::default()
         };
-        let (wanted, keyed) = (request.parse()?, form.write());
+        let (mut wanted, keyed) = (request.parse()?, form.write());
+        wanted.user = match form.optional("host") {
+            Some(_) => Some(picked(&staff_ctx, &space, &form, "host").await?),
+            None => ctx.service().no_host(),
+        };
         write(|| ctx.service().book_with(caller, &keyed, wanted, &info))
             .await
             .0
     };
-    let space = form.text("space");
-    match seated.await {
-        Ok(_) => Ok(redirect(&and_done(&url_of(&space), "booked"), Vec::new())),
+    let seated = seated.await;
+    let params = Params {
+        space,
+        ..Params::default()
+    };
+    match seated {
+        Ok(seated) => {
+            Ok(undo::notice(&staff_ctx, Action::Seat, seated.value)?.back(ctx, &params.url(), ""))
+        }
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            whole_page(&staff_ctx, &space, "", Some((&form, &problem))).await
+            whole_page(&staff_ctx, params, Some((&form, &problem))).await
         }
     }
 }

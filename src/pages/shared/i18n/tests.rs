@@ -58,6 +58,7 @@ const FAMILIES: &[&str] = &[
 const ENDINGS: &[&str] = &[
     "-of-guest",
     "-subject",
+    "-action",
     "-by-another",
     "-to-guest",
     "-to-host",

@@ -3,7 +3,7 @@
 ## Everywhere
 admin-spaces = Standorte
 admin-bookings = Buchungen
-admin-users = Benutzer
+admin-users = Personen
 admin-cluster = Cluster
 any = Alle
 admin-done-saved = Gespeichert.
@@ -13,12 +13,6 @@ admin-done-deleted = Gelöscht.
 admin-done-archived = Archiviert, weil es dafür Buchungen gab. Wiederherstellen können Sie es auf der Seite des Standorts.
 admin-done-restored = Wiederhergestellt.
 admin-done-blocked = Plätze gesperrt.
-admin-done-booked = Buchung bestätigt.
-admin-done-role = Rolle geändert.
-admin-done-role-unverified = Rolle geändert. Diese Adresse ist nicht bestätigt; jemand anderes könnte sie registriert haben. Nehmen Sie die Rolle im Zweifel zurück, bis sie bestätigt ist.
-admin-done-barred = Benutzer gesperrt und überall abgemeldet. Eigene Buchungen bleiben bestehen, die für Gäste werden storniert.
-admin-done-admitted = Zugang wiederhergestellt.
-admin-done-factor = Die Zwei-Faktor-Authentifizierung ist aus. Dieser Benutzer kann sich jetzt allein mit dem Passwort anmelden.
 admin-done-handed = Die Leader-Rolle wurde übergeben oder wird es in Kürze.
 field-unknown-user = Zu dieser E-Mail-Adresse gibt es kein Konto.
 field-unknown-time-zone = Unbekannte Zeitzone. Geben Sie Region und Stadt ein, z. B. Europe/Berlin.
@@ -95,17 +89,17 @@ stranded-of-day = { $count ->
    *[other] { $count } Buchungen
 }
 rule-days-ahead = Buchbar im Voraus (Tage)
-rule-book-running-slot = Mitglieder können ein bereits begonnenes Zeitfenster buchen
-rule-minimum-notice-minutes = Mindestvorlauf (Minuten)
-rule-cancel-notice-minutes = Stornofrist (Minuten)
-rule-buffer-minutes = Puffer zwischen Mitgliedern (Minuten)
-rule-shortest-slots = Mindestdauer (Zeitfenster)
-rule-longest-slots = Höchstdauer (Zeitfenster)
+rule-book-running-slot = Mitglieder können ab sofort buchen, ohne auf die nächste Startzeit zu warten
+rule-minimum-notice-minutes = Mindestvorlauf
+rule-cancel-notice-minutes = Stornofrist
+rule-buffer-minutes = Puffer zwischen Mitgliedern
+rule-shortest-slots = Mindestdauer
+rule-longest-slots = Höchstdauer
 rule-open-bookings-per-user = Max. anstehende Buchungen pro Mitglied
 rule-guests-per-member = Gäste pro Mitglied (0: nur Personal)
 rule-hours-per-week = Wochenstunden pro Mitglied
-rule-check-in-opens-minutes-before = Check-in öffnet (Minuten vor Beginn)
-rule-check-in-release-minutes-after = Platz ohne Check-in freigeben (Minuten nach Beginn)
+rule-check-in-opens-minutes-before = Check-in öffnet vor Beginn
+rule-check-in-release-minutes-after = Platz ohne Check-in freigeben nach
 hall-counts = { $desks ->
     [0] Noch keine Plätze
     [one] { $desks } Platz
@@ -140,7 +134,6 @@ codes-scan = Zum Einchecken scannen
 
 ## Bookings of everyone
 admin-today = Heute
-admin-done-arrived = Eingecheckt.
 today-who = Name
 today-expected = Erwartet
 today-arrived = Angekommen
@@ -148,14 +141,13 @@ today-held = Vorgemerkt
 today-no-show = Nicht erschienen
 today-ended = Beendet
 today-search = Nach Name, E-Mail oder Platz suchen
-today-nobody = Heute gibt es keine Buchungen.
-today-no-match = Keine heutige Buchung passt zu dieser Suche.
+today-nobody = An diesem Tag gibt es keine Buchungen.
+today-no-match = Keine Buchung an diesem Tag passt zu dieser Suche.
 today-incomplete = Heute ist zu viel los, um alles anzuzeigen. Die vollständige Liste finden Sie unter „Buchungen“.
 today-arrived-at = Angekommen um { $time }
 today-held-until = Freigehalten bis { $time }
 today-check-in = Einchecken
 today-check-in-by = Check-in bis { $time }
-today-plan-hint = Eine sitzende Figur steht für jemanden, der angekommen ist, eine Uhr für jemanden, der erwartet wird.
 walk-in = Gast ohne Buchung
 walk-in-until = Bis
 walk-in-longest = So lange wie möglich
@@ -168,15 +160,12 @@ cancel-reason-hint = Das Mitglied sieht ihn bei der Buchung und in der E-Mail. B
 cancel-confirm = Buchung stornieren
 book-for = Für ein Mitglied buchen
 book-for-do = Buchen
-book-for-hint = Das Mitglied braucht ein Konto. Die Buchung erscheint unter seinen Buchungen.
 who = Mitglied
-who-email = E-Mail
 order = Sortieren nach
 order-start = Beginn
 order-newest = Neueste zuerst
 order-why = Die neuesten stehen oben. Um nach Beginn zu sortieren, wählen Sie einen Standort und den Status „Anstehend“.
 user-unknown = Zu dieser E-Mail-Adresse gibt es kein Konto.
-desk-free-slots = { $free } von { $all } Zeitfenstern frei
 clear = Mehrere stornieren
 clear-why = Storniert alle noch nicht begonnenen Buchungen in diesem Zeitraum. Um neue Buchungen zu verhindern, sperren Sie zuerst die Plätze.
 clear-hall = Bereich
@@ -192,10 +181,8 @@ cleared = { $count ->
 clear-on = Übrige Buchungen ab { $at } stornieren
 
 ## Users
-email-begins = E-Mail beginnt mit
 user-role = Rolle
 user-since = Dabei seit
-user-self = Das sind Sie
 user-unproven = E-Mail nicht bestätigt
 user-give-role = Ändern
 user-bar = Sperren
@@ -248,7 +235,7 @@ editor-text = Text
 editor-merge = Meine Änderungen zusammenführen
 editor-theirs = Meine Änderungen verwerfen
 editor-help = Hilfe und Tastenkürzel
-editor-help-mouse = Wählen Sie ein Werkzeug und klicken Sie in den Grundriss, um einen Platz oder Text hinzuzufügen, oder ziehen Sie, um eine Wand zu zeichnen. Ziehen Sie ein Element, um es zu verschieben, oder den runden Griff, um einen Platz zu drehen. Ziehen Sie über mehrere Elemente, um sie auszuwählen.
+editor-help-mouse = Wählen Sie ein Werkzeug und klicken Sie in den Grundriss, um einen Platz oder Text hinzuzufügen, oder ziehen Sie, um eine Wand zu zeichnen. Ziehen Sie ein Element, um es zu verschieben, oder den runden Griff, um einen Platz zu drehen. Ziehen Sie über mehrere Elemente, um sie auszuwählen. Ziehen Sie mit dem Werkzeug für Plätze, um eine ganze Reihe zu setzen.
 editor-help-keys = Tastatur: Tab führt zum Grundriss, der Buchstabe eines Werkzeugs wählt es aus, die Pfeiltasten bewegen und die Eingabetaste platziert.
 editor-table = { $count ->
     [0] Noch keine Plätze
@@ -414,14 +401,11 @@ unit-day = T
 ## Audit log
 admin-audit = Audit-Log
 audit-what = Ereignis
-audit-who = Akteur
-audit-about = Betrifft
+audit-who = Von
 audit-place = Log-Index
 audit-chain = Hash
-audit-actor = Akteur (Benutzer, operator oder system)
 audit-booking = Buchung
-audit-account = Konto
-audit-version = Version { $version }
+audit-account = Betrifft
 audit-operator = Betreiber
 audit-system = System
 chain-whole = { $count ->
@@ -497,7 +481,6 @@ kind-desk-codes-rotated = Platzcodes erneuert
 kind-webhook-key-rotated = Webhook-Schlüssel erneuert
 kind-config-changed = Einstellungen für E-Mail, Backup oder Webhooks geändert
 kind-data-key-installed = Datenschlüssel installiert
-audit-when = Zeit (UTC)
 with-features = Ausstattung
 
 ## Settings, invitations
@@ -539,7 +522,6 @@ field-assigned-to-unknown-value = Zu dieser E-Mail-Adresse gibt es kein Konto.
 field-zones-unknown-value = Wählen Sie nur Zonen der ausgewählten Standorte.
 usage = Nutzung nach Mitglied
 usage-month = Monat
-usage-download = CSV herunterladen
 usage-guests = Gäste
 usage-upcoming = Anstehend
 usage-none = Keine Buchungen in diesem Monat.
@@ -549,7 +531,7 @@ invites = Einladungen
 invites-none = Keine Einladungen.
 invite-make-title = Jemanden einladen
 invite-make = Einladung erstellen
-invite-email-hint = Nur diese Adresse kann die Einladung nutzen. Ohne Angabe gilt sie für alle, die den Code haben.
+invite-email-hint = Die Einladung geht per E-Mail an diese Adresse. Leer lassen für einen Code, den jeder verwenden kann.
 invite-days = Gültig für (Tage)
 invite-days-hint = 1 bis 90.
 invite-new = Einladungscode
@@ -562,7 +544,6 @@ invite-expired = Abgelaufen
 
 ## Emails
 outbox-why = Mitglieder erhalten E-Mails zu ihren Buchungen. Lehnt der Mailserver eine E-Mail ab, wird sie erneut versucht, dann als fehlgeschlagen markiert und hier aufbewahrt.
-outbox-worked-off = Verarbeitet bis Eintrag
 outbox-waiting = Wird wiederholt
 outbox-dead = Fehlgeschlagen
 outbox-none = Keine unzugestellten E-Mails.
@@ -645,7 +626,7 @@ webhook-unreachable = Keine Verbindung zum Endpunkt
 webhook-tls = Das Zertifikat ist nicht vertrauenswürdig oder der Endpunkt unterstützt kein TLS
 webhook-timed-out = Der Endpunkt hat nicht rechtzeitig geantwortet
 webhook-delivered = Zugestellt
-webhook-worked-off = Verarbeitet bis Eintrag
+webhook-worked-off = Position im Ereignisprotokoll
 webhook-old-secret = Altes Secret gültig bis (UTC)
 webhook-ping = Testereignis senden
 webhook-off = Deaktivieren

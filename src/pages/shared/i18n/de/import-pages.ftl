@@ -148,3 +148,5 @@ import-row-own-role = Sie können Ihre eigene Rolle nicht ändern
 import-row-unverified-account = Jemand hat diese Adresse registriert, ohne sie zu bestätigen. Importieren Sie die Zeile nach der Bestätigung erneut oder ändern Sie das Konto von Hand
 import-row-archived = Archiviert
 import-row-full = Kein Platz mehr
+import-plans-missing = Diese Tarife gibt es noch nicht: { $list }. Sie werden ohne Limits angelegt; diese legen Sie unter „Tarife“ fest.
+import-plans-create = Tarife anlegen

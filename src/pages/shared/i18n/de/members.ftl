@@ -318,8 +318,8 @@ together-none = { $count ->
 together-take = Auswählen
 together-pick = Oder Plätze selbst wählen
 together-who = Plätze zuteilen
-together-who-why = Geben Sie für jede Person die E-Mail-Adresse ihres Kontos ein und lassen Sie Ihren eigenen Platz leer. Ist ein Platz nicht buchbar, wird keiner gebucht.
-together-email = E-Mail der Person an Platz { $desk }
+together-who-why = Geben Sie Namen oder E-Mail jeder Person ein und lassen Sie Ihren eigenen Platz leer. Per Name finden Sie, wer angezeigt werden möchte. Ist ein Platz nicht buchbar, wird keiner gebucht.
+together-email = Die Person an { $desk }
 together-self = Sie
 together-instead = Platz { $desk } ersetzen
 together-book = { $count ->
@@ -462,7 +462,7 @@ token-revoke = Widerrufen
 membership = Mitgliedschaft
 membership-no-plan = Kein Tarif
 membership-no-plan-why = Sie können überall buchen, wo die Regeln des Standorts es erlauben.
-membership-left = Übrig für { $month }: { $left } von { $total }.
+membership-left = Für { $month } sind { $left } von { $total } übrig.
 membership-spaces = Standorte
 membership-zones = Zonen
 membership-kinds = Arten
@@ -787,3 +787,16 @@ problem-other-space = Diese Plätze sind an verschiedenen Standorten
 problem-other-space-why = Gemeinsam gebuchte Plätze müssen am selben Standort sein.
 problem-webhook-off = Dieser Webhook ist deaktiviert
 problem-webhook-off-why = Aktivieren Sie ihn zuerst.
+
+## One tap, and what fits an allowance
+
+any-desk = Beliebigen freien Platz buchen
+any-desk-none = Kein Platz ist die ganze Zeit frei. Versuchen Sie eine kürzere.
+book-what-fits = Stattdessen { $when } buchen
+own-desk-waits = { $desk } gehört Ihnen, ganz ohne Buchung.
+series-total = Bis zu { $count ->
+        [one] { $count } Buchung
+       *[other] { $count } Buchungen
+    } mit { $time } insgesamt.
+series-left = Sie haben in dem Monat noch { $time } übrig.
+series-recount = Summe aktualisieren

@@ -81,3 +81,7 @@ empty-clear-filters = Filter zurücksetzen
 empty-usage = Wählen Sie einen anderen Monat oder Standort.
 empty-blocks = Für Reparaturen oder Veranstaltungen können Sie unten Arbeitsplätze sperren.
 empty-invites = Erstellen Sie oben eine, oder laden Sie viele Personen aus einer Tabelle ein.
+setup-access = Wer beitreten darf
+setup-access-summary = Bis Sie wählen, kann sich jeder registrieren und buchen.
+setup-access-hint = Importierte und eingeladene Mitglieder können sich immer anmelden. Ohne Tarif gibt es kein Monatslimit.
+setup-domains-hint = Zum Beispiel example.com. Mitglieder müssen ihre Adresse dann vor dem Buchen bestätigen.

@@ -3,7 +3,7 @@
 ## Everywhere
 admin-spaces = Spaces
 admin-bookings = Bookings
-admin-users = Users
+admin-users = People
 admin-cluster = Cluster
 any = Any
 admin-done-saved = Saved.
@@ -13,12 +13,6 @@ admin-done-deleted = Deleted.
 admin-done-archived = Archived, because it has had bookings. You can restore it on the space's page.
 admin-done-restored = Restored.
 admin-done-blocked = Desks blocked.
-admin-done-booked = Booking confirmed.
-admin-done-role = Role changed.
-admin-done-role-unverified = Role changed. This address is not verified, so somebody else may have registered it. If in doubt, take the role back until it is verified.
-admin-done-barred = User suspended and signed out everywhere. Their own bookings are kept; those for their guests are cancelled.
-admin-done-admitted = Access restored.
-admin-done-factor = Two-factor authentication is off. This user can now sign in with just their password.
 admin-done-handed = Leadership has been transferred, or will be shortly.
 field-unknown-user = No account uses this email address.
 field-unknown-time-zone = Unknown time zone. Enter a region and a city, e.g. Europe/Berlin.
@@ -95,17 +89,17 @@ stranded-of-day = { $count ->
    *[other] { $count } bookings
 }
 rule-days-ahead = Booking window (days ahead)
-rule-book-running-slot = Members can book the current slot after it has started
-rule-minimum-notice-minutes = Minimum notice (minutes)
-rule-cancel-notice-minutes = Cancellation notice (minutes)
-rule-buffer-minutes = Buffer time between members (minutes)
-rule-shortest-slots = Minimum duration (slots)
-rule-longest-slots = Maximum duration (slots)
+rule-book-running-slot = Members can book from now, without waiting for the next start time
+rule-minimum-notice-minutes = Minimum notice
+rule-cancel-notice-minutes = Cancellation notice
+rule-buffer-minutes = Buffer time between members
+rule-shortest-slots = Minimum duration
+rule-longest-slots = Maximum duration
 rule-open-bookings-per-user = Max upcoming bookings per member
 rule-guests-per-member = Guests per member (0: staff only)
 rule-hours-per-week = Weekly hours per member
-rule-check-in-opens-minutes-before = Check-in opens (minutes before start)
-rule-check-in-release-minutes-after = Release desk if not checked in (minutes after start)
+rule-check-in-opens-minutes-before = Check-in opens before the start
+rule-check-in-release-minutes-after = Release the desk without a check-in after
 hall-counts = { $desks ->
     [0] No desks yet
     [one] 1 desk
@@ -140,7 +134,6 @@ codes-scan = Scan to check in
 
 ## Bookings of everyone
 admin-today = Today
-admin-done-arrived = Checked in.
 today-who = Name
 today-expected = Expected
 today-arrived = Arrived
@@ -148,14 +141,13 @@ today-held = On hold
 today-no-show = No-shows
 today-ended = Ended
 today-search = Search by name, email or desk
-today-nobody = There are no bookings today.
-today-no-match = No booking today matches this search.
+today-nobody = There are no bookings on this day.
+today-no-match = No booking on this day matches this search.
 today-incomplete = There is too much activity today to show everything. See Bookings for the full list.
 today-arrived-at = Arrived at { $time }
 today-held-until = Held until { $time }
 today-check-in = Check in
 today-check-in-by = Check in by { $time }
-today-plan-hint = A seated figure marks someone who has arrived; a clock marks someone who is expected.
 walk-in = Walk-in guest
 walk-in-until = Until
 walk-in-longest = As long as possible
@@ -168,15 +160,12 @@ cancel-reason-hint = The member sees it with the booking and in the email. Up to
 cancel-confirm = Cancel booking
 book-for = Book for a member
 book-for-do = Book
-book-for-hint = The member needs an account. The booking will appear in their bookings.
 who = Member
-who-email = Email
 order = Sort by
 order-start = Start time
 order-newest = Newest first
 order-why = Sorted by newest first. To sort by start time, select one space and the status “Upcoming”.
 user-unknown = No account uses this email address.
-desk-free-slots = { $free } of { $all } slots available
 clear = Bulk cancel
 clear-why = Cancels all bookings in this period that haven't started yet. To prevent new bookings, block the desks first.
 clear-hall = Hall
@@ -192,10 +181,8 @@ cleared = { $count ->
 clear-on = Cancel remaining bookings from { $at }
 
 ## Users
-email-begins = Email starts with
 user-role = Role
 user-since = Joined
-user-self = This is you
 user-unproven = Email not verified
 user-give-role = Change
 user-bar = Suspend
@@ -248,7 +235,7 @@ editor-text = Text
 editor-merge = Merge my changes
 editor-theirs = Discard my changes
 editor-help = Help and shortcuts
-editor-help-mouse = Choose a tool, then click the floor plan to add a desk or text, or drag to draw a wall. Drag an item to move it, or drag the round handle to rotate a desk. Drag across several items to select them.
+editor-help-mouse = Choose a tool, then click the floor plan to add a desk or text, or drag to draw a wall. Drag an item to move it, or drag the round handle to rotate a desk. Drag across several items to select them. With the desk tool, drag to place a row of desks.
 editor-help-keys = Keyboard: press Tab to focus the floor plan, a tool's letter to choose it, the arrow keys to move, and Enter to place.
 editor-table = { $count ->
     [0] No desks yet
@@ -415,14 +402,11 @@ unit-day = d
 ## Audit log
 admin-audit = Audit log
 audit-what = Event
-audit-who = Actor
-audit-about = Subject
+audit-who = By
 audit-place = Log index
 audit-chain = Hash
-audit-actor = Actor (user, operator or system)
 audit-booking = Booking
-audit-account = Account
-audit-version = version { $version }
+audit-account = About
 audit-operator = Operator
 audit-system = System
 chain-whole = { $count ->
@@ -498,7 +482,6 @@ kind-desk-codes-rotated = Desk codes rotated
 kind-webhook-key-rotated = Webhook key rotated
 kind-config-changed = Mail, backup or webhook settings changed
 kind-data-key-installed = Data key installed
-audit-when = Time (UTC)
 with-features = Amenities
 
 ## Settings, invitations
@@ -540,7 +523,6 @@ field-assigned-to-unknown-value = No account uses this email address.
 field-zones-unknown-value = Select only zones that are in the selected spaces.
 usage = Usage by member
 usage-month = Month
-usage-download = Download CSV
 usage-guests = Guests
 usage-upcoming = Upcoming
 usage-none = No bookings in this month.
@@ -550,7 +532,7 @@ invites = Invitations
 invites-none = No invitations.
 invite-make-title = Invite someone
 invite-make = Create invitation
-invite-email-hint = Only this address can use the invitation. Leave blank to allow anyone with the code.
+invite-email-hint = The invitation is emailed to this address. Leave blank for a code that anyone can use.
 invite-days = Expires after (days)
 invite-days-hint = 1 to 90.
 invite-new = Invitation code
@@ -563,7 +545,6 @@ invite-expired = Expired
 
 ## Emails
 outbox-why = Members get emails about their bookings. If the mail server rejects an email, it is retried, then marked as failed and kept here.
-outbox-worked-off = Processed up to entry
 outbox-waiting = Retrying
 outbox-dead = Failed
 outbox-none = No undelivered emails.
@@ -646,7 +627,7 @@ webhook-unreachable = Could not connect to the endpoint
 webhook-tls = The certificate is not trusted, or the endpoint doesn't support TLS
 webhook-timed-out = The endpoint timed out
 webhook-delivered = Delivered
-webhook-worked-off = Processed up to entry
+webhook-worked-off = Position in the event log
 webhook-old-secret = Old secret expires (UTC)
 webhook-ping = Send test event
 webhook-off = Disable

@@ -148,3 +148,5 @@ import-row-own-role = You can't change your own role
 import-row-unverified-account = Somebody has registered this address without verifying it. Import the row again once it is verified, or change the account by hand
 import-row-archived = Archived
 import-row-full = No room left
+import-plans-missing = These plans don't exist yet: { $list }. They are created without limits, which you can set under Plans.
+import-plans-create = Create the plans

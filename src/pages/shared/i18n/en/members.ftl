@@ -318,8 +318,8 @@ together-none = { $count ->
 together-take = Select
 together-pick = Or choose desks yourself
 together-who = Assign desks
-together-who-why = Enter each person's account email, and leave your own desk blank. If any desk can't be booked, none will be.
-together-email = Email of the person at { $desk }
+together-who-why = Enter each person's name or email, and leave your own desk blank. Names find those who have agreed to be shown. If any desk can't be booked, none are.
+together-email = The person at { $desk }
 together-self = You
 together-instead = Replace desk { $desk }
 together-book = { $count ->
@@ -793,3 +793,16 @@ problem-other-space = These desks are in different spaces
 problem-other-space-why = Desks booked together must be in the same space.
 problem-webhook-off = This webhook is disabled
 problem-webhook-off-why = Enable it first.
+
+## One tap, and what fits an allowance
+
+any-desk = Book any free desk
+any-desk-none = No desk is free for all of this time. Try a shorter one.
+book-what-fits = Book { $when } instead
+own-desk-waits = { $desk } is yours, with no need to book.
+series-total = Up to { $count ->
+        [one] { $count } booking
+       *[other] { $count } bookings
+    }, { $time } in all.
+series-left = You have { $time } left in that month.
+series-recount = Update the total

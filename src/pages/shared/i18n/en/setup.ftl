@@ -81,3 +81,7 @@ empty-clear-filters = Clear filters
 empty-usage = Choose another month or space.
 empty-blocks = To close desks for repairs or an event, block them below.
 empty-invites = Create one above, or invite many people from a spreadsheet.
+setup-access = Who may join
+setup-access-summary = Until you choose, anybody can register and book.
+setup-access-hint = Imported and invited members can always sign in. A member without a plan has no monthly limit.
+setup-domains-hint = Such as example.com. Members must then verify their address before they book.

@@ -3,7 +3,7 @@
 ## Everywhere
 admin-spaces = Espacios
 admin-bookings = Reservas
-admin-users = Usuarios
+admin-users = Personas
 admin-cluster = Clúster
 any = Cualquiera
 admin-done-saved = Guardado.
@@ -13,12 +13,6 @@ admin-done-deleted = Se ha eliminado.
 admin-done-archived = Se ha archivado porque ha tenido reservas. Puede restaurarlo en la página del espacio.
 admin-done-restored = Se ha restaurado.
 admin-done-blocked = Puestos bloqueados.
-admin-done-booked = Reserva confirmada.
-admin-done-role = Rol cambiado.
-admin-done-role-unverified = Rol cambiado. Esta dirección no está verificada, así que puede haberla registrado otra persona. En caso de duda, retire el rol hasta que se verifique.
-admin-done-barred = Usuario suspendido y todas sus sesiones cerradas. Sus reservas se conservan; las de sus invitados se cancelan.
-admin-done-admitted = Acceso restablecido.
-admin-done-factor = La autenticación en dos pasos está desactivada. Este usuario ya puede iniciar sesión solo con su contraseña.
 admin-done-handed = El liderazgo se ha transferido o se transferirá en breve.
 field-unknown-user = Ninguna cuenta usa esta dirección de correo.
 field-unknown-time-zone = Zona horaria desconocida. Escriba una región y una ciudad, p. ej., Europe/Madrid.
@@ -95,17 +89,17 @@ stranded-of-day = { $count ->
    *[other] { $count } reservas
 }
 rule-days-ahead = Antelación máxima (días)
-rule-book-running-slot = Los miembros pueden reservar la franja actual una vez empezada
-rule-minimum-notice-minutes = Antelación mínima (minutos)
-rule-cancel-notice-minutes = Plazo de cancelación (minutos)
-rule-buffer-minutes = Margen entre miembros (minutos)
-rule-shortest-slots = Duración mínima (franjas)
-rule-longest-slots = Duración máxima (franjas)
+rule-book-running-slot = Los miembros pueden reservar desde ahora, sin esperar a la próxima hora de inicio
+rule-minimum-notice-minutes = Antelación mínima
+rule-cancel-notice-minutes = Plazo de cancelación
+rule-buffer-minutes = Margen entre miembros
+rule-shortest-slots = Duración mínima
+rule-longest-slots = Duración máxima
 rule-open-bookings-per-user = Máx. de reservas pendientes por miembro
 rule-guests-per-member = Invitados por miembro (0: solo el personal)
 rule-hours-per-week = Horas semanales por miembro
-rule-check-in-opens-minutes-before = Apertura del registro de llegada (minutos antes del inicio)
-rule-check-in-release-minutes-after = Liberar el puesto si nadie llega (minutos tras el inicio)
+rule-check-in-opens-minutes-before = El registro de llegada se abre antes del inicio
+rule-check-in-release-minutes-after = Liberar el puesto sin registro de llegada tras
 hall-counts = { $desks ->
     [0] Aún no hay puestos
     [one] { $desks } puesto
@@ -140,7 +134,6 @@ codes-scan = Escanee para registrar su llegada
 
 ## Bookings of everyone
 admin-today = Hoy
-admin-done-arrived = Llegada registrada.
 today-who = Nombre
 today-expected = Por llegar
 today-arrived = Presentes
@@ -148,14 +141,13 @@ today-held = Retenidas
 today-no-show = Ausencias
 today-ended = Finalizadas
 today-search = Buscar por nombre, correo o puesto
-today-nobody = Hoy no hay reservas.
-today-no-match = Ninguna reserva de hoy coincide con la búsqueda.
+today-nobody = No hay reservas este día.
+today-no-match = Ninguna reserva de este día coincide con la búsqueda.
 today-incomplete = Hoy hay demasiada actividad para mostrarlo todo. La lista completa está en «Reservas».
 today-arrived-at = Llegó a las { $time }
 today-held-until = Retenida hasta las { $time }
 today-check-in = Registrar llegada
 today-check-in-by = Llegada antes de las { $time }
-today-plan-hint = Una figura sentada indica que alguien ha llegado; un reloj, que se le espera.
 walk-in = Invitado sin reserva
 walk-in-until = Hasta
 walk-in-longest = Todo el tiempo posible
@@ -168,15 +160,12 @@ cancel-reason-hint = El miembro lo verá en la reserva y en el correo. Hasta 280
 cancel-confirm = Cancelar reserva
 book-for = Reservar para un miembro
 book-for-do = Reservar
-book-for-hint = El miembro necesita una cuenta. La reserva aparecerá entre las suyas.
 who = Miembro
-who-email = Correo electrónico
 order = Ordenar por
 order-start = Hora de inicio
 order-newest = Más recientes primero
 order-why = Las más recientes aparecen primero. Para ordenar por hora de inicio, seleccione un espacio y el estado «Próximas».
 user-unknown = Ninguna cuenta usa esta dirección de correo.
-desk-free-slots = Franjas libres: { $free } de { $all }
 clear = Cancelación masiva
 clear-why = Cancela todas las reservas de este periodo que aún no hayan empezado. Para impedir nuevas reservas, bloquee primero los puestos.
 clear-hall = Sala
@@ -192,10 +181,8 @@ cleared = { $count ->
 clear-on = Cancelar las demás reservas desde el { $at }
 
 ## Users
-email-begins = El correo empieza por
 user-role = Rol
 user-since = Alta
-user-self = Es usted
 user-unproven = Correo sin verificar
 user-give-role = Cambiar
 user-bar = Suspender
@@ -248,7 +235,7 @@ editor-text = Texto
 editor-merge = Combinar mis cambios
 editor-theirs = Descartar mis cambios
 editor-help = Ayuda y atajos
-editor-help-mouse = Elija una herramienta y haga clic en el plano para añadir un puesto o un texto, o arrastre para dibujar una pared. Arrastre un elemento para moverlo, o el tirador redondo para girar un puesto. Arrastre sobre varios elementos para seleccionarlos.
+editor-help-mouse = Elija una herramienta y haga clic en el plano para añadir un puesto o un texto, o arrastre para dibujar una pared. Arrastre un elemento para moverlo, o el tirador redondo para girar un puesto. Arrastre sobre varios elementos para seleccionarlos. Con la herramienta de puestos, arrastre para colocar una fila.
 editor-help-keys = Teclado: pulse Tab para ir al plano, la letra de una herramienta para elegirla, las flechas para moverse e Intro para colocar.
 editor-table = { $count ->
     [0] Aún no hay puestos
@@ -414,14 +401,11 @@ unit-day = d
 ## Audit log
 admin-audit = Auditoría
 audit-what = Evento
-audit-who = Autor
-audit-about = Objeto
+audit-who = Por
 audit-place = Índice del registro
 audit-chain = Hash
-audit-actor = Autor (usuario, operator o system)
 audit-booking = Reserva
-audit-account = Cuenta
-audit-version = versión { $version }
+audit-account = Sobre
 audit-operator = Operador
 audit-system = Sistema
 chain-whole = { $count ->
@@ -497,7 +481,6 @@ kind-desk-codes-rotated = Códigos de los puestos renovados
 kind-webhook-key-rotated = Clave de webhooks renovada
 kind-config-changed = Ajustes de correo, copias o webhooks cambiados
 kind-data-key-installed = Clave de datos instalada
-audit-when = Hora (UTC)
 with-features = Equipamiento
 
 ## Settings, invitations
@@ -539,7 +522,6 @@ field-assigned-to-unknown-value = Ninguna cuenta usa esta dirección de correo.
 field-zones-unknown-value = Seleccione solo zonas de los espacios seleccionados.
 usage = Uso por miembro
 usage-month = Mes
-usage-download = Descargar CSV
 usage-guests = Invitados
 usage-upcoming = Próximas
 usage-none = No hay reservas en este mes.
@@ -549,7 +531,7 @@ invites = Invitaciones
 invites-none = No hay invitaciones.
 invite-make-title = Invitar a alguien
 invite-make = Crear invitación
-invite-email-hint = Solo esta dirección puede usar la invitación. Déjelo en blanco para admitir a cualquiera que tenga el código.
+invite-email-hint = La invitación se envía a esta dirección. Déjala en blanco para obtener un código que cualquiera pueda usar.
 invite-days = Caduca tras (días)
 invite-days-hint = De 1 a 90.
 invite-new = Código de invitación
@@ -562,7 +544,6 @@ invite-expired = Caducada
 
 ## Emails
 outbox-why = Los miembros reciben correos sobre sus reservas. Si el servidor de correo rechaza uno, se reintenta; después se marca como fallido y se guarda aquí.
-outbox-worked-off = Procesado hasta la entrada
 outbox-waiting = Reintentando
 outbox-dead = Fallidos
 outbox-none = No hay correos sin entregar.
@@ -645,7 +626,7 @@ webhook-unreachable = No se pudo conectar con el destino
 webhook-tls = El certificado no es de confianza o el destino no admite TLS
 webhook-timed-out = El destino no respondió a tiempo
 webhook-delivered = Entregados
-webhook-worked-off = Procesado hasta la entrada
+webhook-worked-off = Posición en el registro de eventos
 webhook-old-secret = El secreto anterior caduca (UTC)
 webhook-ping = Enviar evento de prueba
 webhook-off = Desactivar

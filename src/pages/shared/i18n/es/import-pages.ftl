@@ -148,3 +148,5 @@ import-row-own-role = No puede cambiar su propio rol
 import-row-unverified-account = Alguien registró esta dirección sin verificarla. Importe la fila de nuevo cuando esté verificada o cambie la cuenta a mano
 import-row-archived = Archivado
 import-row-full = No queda sitio
+import-plans-missing = Estos planes aún no existen: { $list }. Se crean sin límites, que puedes fijar en Planes.
+import-plans-create = Crear los planes

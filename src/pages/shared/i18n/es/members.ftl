@@ -318,8 +318,8 @@ together-none = { $count ->
 together-take = Seleccionar
 together-pick = O elija usted los puestos
 together-who = Asignar puestos
-together-who-why = Escriba el correo de la cuenta de cada persona y deje en blanco su propio puesto. Si algún puesto no se puede reservar, no se reservará ninguno.
-together-email = Correo de la persona en { $desk }
+together-who-why = Escribe el nombre o el correo de cada persona y deja tu puesto en blanco. Por nombre se encuentra a quienes aceptan mostrarse. Si un puesto no se puede reservar, no se reserva ninguno.
+together-email = La persona en { $desk }
 together-self = Usted
 together-instead = Sustituir el puesto { $desk }
 together-book = { $count ->
@@ -787,3 +787,16 @@ problem-other-space = Estos puestos están en espacios distintos
 problem-other-space-why = Los puestos que se reservan juntos deben estar en el mismo espacio.
 problem-webhook-off = Este webhook está desactivado
 problem-webhook-off-why = Actívelo primero.
+
+## One tap, and what fits an allowance
+
+any-desk = Reservar cualquier puesto libre
+any-desk-none = Ningún puesto está libre todo ese tiempo. Prueba con menos.
+book-what-fits = Reservar { $when } en su lugar
+own-desk-waits = { $desk } es tuyo, sin necesidad de reservar.
+series-total = Hasta { $count ->
+        [one] { $count } reserva
+       *[other] { $count } reservas
+    }, { $time } en total.
+series-left = Te quedan { $time } ese mes.
+series-recount = Actualizar el total

@@ -81,3 +81,7 @@ empty-clear-filters = Borrar filtros
 empty-usage = Elija otro mes u otro espacio.
 empty-blocks = Para cerrar puestos por obras o un evento, bloquéelos abajo.
 empty-invites = Cree una arriba o invite a muchas personas desde una hoja de cálculo.
+setup-access = Quién puede unirse
+setup-access-summary = Hasta que elijas, cualquiera puede registrarse y reservar.
+setup-access-hint = Los miembros importados e invitados siempre pueden entrar. Sin plan no hay límite mensual.
+setup-domains-hint = Por ejemplo, example.com. Los miembros deberán verificar su dirección antes de reservar.

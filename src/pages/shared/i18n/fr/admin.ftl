@@ -3,7 +3,7 @@
 ## Everywhere
 admin-spaces = Espaces
 admin-bookings = Réservations
-admin-users = Utilisateurs
+admin-users = Personnes
 admin-cluster = Cluster
 any = Tous
 admin-done-saved = Enregistré.
@@ -13,12 +13,6 @@ admin-done-deleted = Suppression effectuée.
 admin-done-archived = Élément archivé, car il a eu des réservations. Vous pouvez le restaurer sur la page de l’espace.
 admin-done-restored = Restauration effectuée.
 admin-done-blocked = Postes bloqués.
-admin-done-booked = Réservation confirmée.
-admin-done-role = Rôle modifié.
-admin-done-role-unverified = Rôle modifié. Cette adresse n’est pas vérifiée, quelqu’un d’autre a donc pu l’enregistrer. En cas de doute, retirez le rôle jusqu’à sa vérification.
-admin-done-barred = Utilisateur suspendu et déconnecté partout. Ses réservations sont conservées ; celles de ses invités sont annulées.
-admin-done-admitted = Accès rétabli.
-admin-done-factor = La double authentification est désactivée. Cet utilisateur peut désormais se connecter avec son seul mot de passe.
 admin-done-handed = Le rôle de leader a été transféré ou va l’être sous peu.
 field-unknown-user = Aucun compte n’utilise cette adresse e-mail.
 field-unknown-time-zone = Fuseau horaire inconnu. Saisissez une région et une ville, p. ex. Europe/Paris.
@@ -95,17 +89,17 @@ stranded-of-day = { $count ->
    *[other] { $count } réservations
 }
 rule-days-ahead = Réservation à l’avance (jours max.)
-rule-book-running-slot = Les membres peuvent réserver le créneau en cours
-rule-minimum-notice-minutes = Préavis minimal (minutes)
-rule-cancel-notice-minutes = Préavis d’annulation (minutes)
-rule-buffer-minutes = Battement entre membres (minutes)
-rule-shortest-slots = Durée minimale (créneaux)
-rule-longest-slots = Durée maximale (créneaux)
+rule-book-running-slot = Les membres peuvent réserver dès maintenant, sans attendre la prochaine heure de début
+rule-minimum-notice-minutes = Préavis minimal
+rule-cancel-notice-minutes = Délai d’annulation
+rule-buffer-minutes = Battement entre deux membres
+rule-shortest-slots = Durée minimale
+rule-longest-slots = Durée maximale
 rule-open-bookings-per-user = Réservations à venir max. par membre
 rule-guests-per-member = Invités par membre (0 : personnel uniquement)
 rule-hours-per-week = Heures hebdomadaires par membre
-rule-check-in-opens-minutes-before = Confirmation d’arrivée possible (minutes avant le début)
-rule-check-in-release-minutes-after = Libérer le poste sans arrivée confirmée (minutes après le début)
+rule-check-in-opens-minutes-before = Confirmation possible avant le début
+rule-check-in-release-minutes-after = Libérer le poste sans confirmation après
 hall-counts = { $desks ->
     [0] Aucun poste pour l’instant
     [one] { $desks } poste
@@ -140,7 +134,6 @@ codes-scan = Scannez pour confirmer votre arrivée
 
 ## Bookings of everyone
 admin-today = Aujourd’hui
-admin-done-arrived = Arrivée confirmée.
 today-who = Nom
 today-expected = Attendus
 today-arrived = Arrivés
@@ -148,14 +141,13 @@ today-held = En option
 today-no-show = Absences
 today-ended = Terminées
 today-search = Rechercher par nom, e-mail ou poste
-today-nobody = Il n’y a aucune réservation aujourd’hui.
-today-no-match = Aucune réservation du jour ne correspond à cette recherche.
+today-nobody = Il n’y a aucune réservation ce jour-là.
+today-no-match = Aucune réservation de ce jour ne correspond à cette recherche.
 today-incomplete = Il y a trop d’activité aujourd’hui pour tout afficher. La liste complète est dans « Réservations ».
 today-arrived-at = Arrivée à { $time }
 today-held-until = Option jusqu’à { $time }
 today-check-in = Confirmer l’arrivée
 today-check-in-by = Arrivée avant { $time }
-today-plan-hint = Une silhouette assise signale une personne arrivée ; une horloge, une personne attendue.
 walk-in = Invité sans réservation
 walk-in-until = Jusqu’à
 walk-in-longest = Le plus longtemps possible
@@ -168,15 +160,12 @@ cancel-reason-hint = Le membre le voit avec la réservation et dans l’e-mail. 
 cancel-confirm = Annuler la réservation
 book-for = Réserver pour un membre
 book-for-do = Réserver
-book-for-hint = Le membre doit avoir un compte. La réservation apparaîtra parmi les siennes.
 who = Membre
-who-email = E-mail
 order = Trier par
 order-start = Heure de début
 order-newest = Plus récentes d’abord
 order-why = Les plus récentes figurent en premier. Pour trier par heure de début, choisissez un espace et le statut « À venir ».
 user-unknown = Aucun compte n’utilise cette adresse e-mail.
-desk-free-slots = Créneaux libres : { $free } sur { $all }
 clear = Annulation groupée
 clear-why = Annule toutes les réservations de cette période qui n’ont pas commencé. Pour en empêcher de nouvelles, bloquez d’abord les postes.
 clear-hall = Salle
@@ -192,10 +181,8 @@ cleared = { $count ->
 clear-on = Annuler les réservations restantes à partir du { $at }
 
 ## Users
-email-begins = L’e-mail commence par
 user-role = Rôle
 user-since = Inscription
-user-self = C’est vous
 user-unproven = E-mail non vérifié
 user-give-role = Modifier
 user-bar = Suspendre
@@ -248,7 +235,7 @@ editor-text = Texte
 editor-merge = Fusionner mes modifications
 editor-theirs = Abandonner mes modifications
 editor-help = Aide et raccourcis
-editor-help-mouse = Choisissez un outil, puis cliquez sur le plan pour ajouter un poste ou un texte, ou faites glisser pour tracer un mur. Faites glisser un élément pour le déplacer, ou la poignée ronde pour faire pivoter un poste. Faites glisser sur plusieurs éléments pour les sélectionner.
+editor-help-mouse = Choisissez un outil, puis cliquez sur le plan pour ajouter un poste ou un texte, ou faites glisser pour tracer un mur. Faites glisser un élément pour le déplacer, ou la poignée ronde pour faire pivoter un poste. Faites glisser sur plusieurs éléments pour les sélectionner. Avec l’outil des postes, faites glisser pour placer une rangée.
 editor-help-keys = Clavier : Tab pour atteindre le plan, la lettre d’un outil pour le choisir, les flèches pour se déplacer et Entrée pour placer.
 editor-table = { $count ->
     [0] Aucun poste pour l’instant
@@ -414,14 +401,11 @@ unit-day = j
 ## Audit log
 admin-audit = Journal d’audit
 audit-what = Événement
-audit-who = Auteur
-audit-about = Objet
+audit-who = Par
 audit-place = Index du journal
 audit-chain = Empreinte
-audit-actor = Auteur (utilisateur, operator ou system)
 audit-booking = Réservation
-audit-account = Compte
-audit-version = version { $version }
+audit-account = Concerne
 audit-operator = Opérateur
 audit-system = Système
 chain-whole = { $count ->
@@ -497,7 +481,6 @@ kind-desk-codes-rotated = Codes des postes renouvelés
 kind-webhook-key-rotated = Clé des webhooks renouvelée
 kind-config-changed = Réglages d’e-mail, de sauvegarde ou de webhooks modifiés
 kind-data-key-installed = Clé de données installée
-audit-when = Heure (UTC)
 with-features = Équipements
 
 ## Settings, invitations
@@ -539,7 +522,6 @@ field-assigned-to-unknown-value = Aucun compte n’utilise cette adresse e-mail.
 field-zones-unknown-value = Ne sélectionnez que des zones des espaces sélectionnés.
 usage = Utilisation par membre
 usage-month = Mois
-usage-download = Télécharger le CSV
 usage-guests = Invités
 usage-upcoming = À venir
 usage-none = Aucune réservation ce mois-là.
@@ -549,7 +531,7 @@ invites = Invitations
 invites-none = Aucune invitation.
 invite-make-title = Inviter quelqu’un
 invite-make = Créer une invitation
-invite-email-hint = Seule cette adresse peut utiliser l’invitation. Laissez vide pour accepter quiconque a le code.
+invite-email-hint = L’invitation est envoyée à cette adresse. Laissez vide pour un code que tout le monde peut utiliser.
 invite-days = Expire après (jours)
 invite-days-hint = De 1 à 90.
 invite-new = Code d’invitation
@@ -562,7 +544,6 @@ invite-expired = Expirée
 
 ## Emails
 outbox-why = Les membres reçoivent des e-mails sur leurs réservations. Si le serveur de messagerie en rejette un, il est renvoyé, puis marqué en échec et conservé ici.
-outbox-worked-off = Traité jusqu’à l’entrée
 outbox-waiting = Nouvel essai prévu
 outbox-dead = En échec
 outbox-none = Aucun e-mail non distribué.
@@ -645,7 +626,7 @@ webhook-unreachable = Connexion à la destination impossible
 webhook-tls = Le certificat n’est pas fiable ou la destination ne prend pas en charge TLS
 webhook-timed-out = La destination n’a pas répondu à temps
 webhook-delivered = Envoyés
-webhook-worked-off = Traité jusqu’à l’entrée
+webhook-worked-off = Position dans le journal des événements
 webhook-old-secret = Expiration de l’ancien secret (UTC)
 webhook-ping = Envoyer un événement de test
 webhook-off = Désactiver

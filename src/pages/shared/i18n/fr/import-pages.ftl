@@ -148,3 +148,5 @@ import-row-own-role = Vous ne pouvez pas changer votre propre rôle
 import-row-unverified-account = Quelqu’un a enregistré cette adresse sans la vérifier. Importez de nouveau la ligne une fois l’adresse vérifiée, ou modifiez le compte à la main
 import-row-archived = Archivé
 import-row-full = Plus de place
+import-plans-missing = Ces formules n’existent pas encore : { $list }. Elles sont créées sans limites, à définir dans Formules.
+import-plans-create = Créer les formules

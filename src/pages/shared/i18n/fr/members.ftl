@@ -318,8 +318,8 @@ together-none = { $count ->
 together-take = Sélectionner
 together-pick = Ou choisissez vous-même les postes
 together-who = Attribuer les postes
-together-who-why = Saisissez l’e-mail du compte de chaque personne et laissez votre propre poste vide. Si un poste ne peut pas être réservé, aucun ne le sera.
-together-email = E-mail de la personne au poste { $desk }
+together-who-why = Saisissez le nom ou l’e-mail de chaque personne et laissez votre poste vide. Le nom trouve ceux qui acceptent d’être affichés. Si un poste ne peut pas être réservé, aucun ne l’est.
+together-email = La personne au poste { $desk }
 together-self = Vous
 together-instead = Remplacer le poste { $desk }
 together-book = { $count ->
@@ -790,3 +790,16 @@ problem-other-space = Ces postes sont dans des espaces différents
 problem-other-space-why = Les postes réservés ensemble doivent être dans le même espace.
 problem-webhook-off = Ce webhook est désactivé
 problem-webhook-off-why = Activez-le d’abord.
+
+## One tap, and what fits an allowance
+
+any-desk = Réserver un poste libre
+any-desk-none = Aucun poste n’est libre pendant toute cette durée. Essayez plus court.
+book-what-fits = Réserver plutôt { $when }
+own-desk-waits = { $desk } est à vous, sans réservation.
+series-total = Jusqu’à { $count ->
+        [one] { $count } réservation
+       *[other] { $count } réservations
+    }, { $time } au total.
+series-left = Il vous reste { $time } ce mois-là.
+series-recount = Actualiser le total

@@ -81,3 +81,7 @@ empty-clear-filters = Effacer les filtres
 empty-usage = Choisissez un autre mois ou un autre espace.
 empty-blocks = Pour fermer des postes pour travaux ou un événement, bloquez-les ci-dessous.
 empty-invites = Créez-en une ci-dessus, ou invitez de nombreuses personnes depuis un tableur.
+setup-access = Qui peut s’inscrire
+setup-access-summary = Tant que vous n’avez pas choisi, tout le monde peut s’inscrire et réserver.
+setup-access-hint = Les membres importés et invités peuvent toujours se connecter. Sans formule, il n’y a pas de limite mensuelle.
+setup-domains-hint = Par exemple example.com. Les membres devront vérifier leur adresse avant de réserver.

@@ -331,8 +331,8 @@ together-none = { $count ->
 together-take = Выбрать
 together-pick = Или выберите сами
 together-who = Кто где сядет?
-together-who-why = Укажите почту аккаунта каждого человека. У своего стола оставьте поле пустым. Бронируются все столы или ни один.
-together-email = Почта того, кто сядет за { $desk }
+together-who-why = Введите имя или почту каждого, а свой стол оставьте пустым. По имени находятся те, кто согласился его показывать. Если один стол забронировать нельзя, не бронируется ни один.
+together-email = Кто сидит за { $desk }
 together-self = вы
 together-instead = Стол вместо { $desk }
 together-book = { $count ->
@@ -823,3 +823,13 @@ problem-other-space = Столы из разных коворкингов
 problem-other-space-why = Вместе можно бронировать только в одном коворкинге.
 problem-webhook-off = Вебхук выключен
 problem-webhook-off-why = Сначала включите его.
+
+## One tap, and what fits an allowance
+
+any-desk = Любой свободный стол
+any-desk-none = На всё это время свободных столов нет. Попробуйте время короче.
+book-what-fits = Забронировать { $when }
+own-desk-waits = { $desk } закреплён за вами, бронировать не нужно.
+series-total = Броней: до { $count }, всего { $time }.
+series-left = В этом месяце у вас осталось { $time }.
+series-recount = Пересчитать

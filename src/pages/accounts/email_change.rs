@@ -1,0 +1,80 @@
+//! The form with which a member asks for a new address.
+
+use maud::{Markup, html};
+use mesto_api::{accounts::wire::account::NewEmail, problem::Problem};
+
+use crate::{
+    PageError, PageResult,
+    shared::{
+        calls::write,
+        context::PageContext,
+        form::Form,
+        input::{Input, alert},
+        layout::{NavItem, Page},
+        notice::Notice,
+    },
+};
+
+pub(super) fn form(ctx: &PageContext, typed: &str, problem: Option<&Problem>) -> Markup {
+    let locale = &ctx.locale;
+    let input = Input {
+        name: "email",
+        label: locale.t("email-new"),
+        kind: "email",
+        complete: "email",
+        value: typed.to_owned(),
+        hint: Some(locale.t("email-new-hint")),
+        required: true,
+    };
+    html! {
+        form.stack method="post" action="/profile/email" data-send {
+            (ctx.hidden_fields())
+            (input.show(ctx, problem))
+            button { (locale.t("letter-send")) }
+        }
+    }
+}
+
+pub(crate) async fn request(ctx: PageContext, form: Form) -> PageResult {
+    let (caller, locale, typed) = (ctx.member()?.caller, &ctx.locale, form.text("email"));
+    let sent = async {
+        let (email, keyed) = (
+            NewEmail {
+                email: typed.clone(),
+            }
+            .parse()?,
+            form.write(),
+        );
+        write(|| ctx.service().request_email_change(&caller, &keyed, &email))
+            .await
+            .0?;
+        Ok(email)
+    };
+    let failure: mesto_service::Failure = match sent.await {
+        Ok(email) => {
+            let id = if ctx.service().has_mail_server() {
+                "email-change-sent"
+            } else {
+                "email-not-sent"
+            };
+            let text = locale.t_with(id, &[("email", email.to_string().into())]);
+            return Ok(Notice::new(text).at(&ctx, "/profile", ""));
+        }
+        Err(failure) => failure,
+    };
+    let problem = Problem::from(failure.clone());
+    if !problem.code().status().is_client_error() {
+        return Err(PageError::of_form(failure, &ctx, &form));
+    }
+    let main = html! {
+        section.narrow {
+            h1 { (locale.t("email-change")) }
+            (alert(&ctx, Some(&problem)))
+            (self::form(&ctx, &typed, Some(&problem)))
+            p { a href="/profile" { (locale.t("back")) } }
+        }
+    };
+    Ok(Page::new(locale.t("email-change"), NavItem::Profile, main)
+        .status(problem.code().status())
+        .show(&ctx))
+}

@@ -1,0 +1,62 @@
+//! The first visit of a new member: the greeting, the question about their name, and the choices that are stored at sign-in.
+
+use maud::{Markup, html};
+use mesto_booking::accounts::account::ProfileChange;
+use mesto_service::{Failure, Write, accounts::sessions::SignedIn};
+
+use crate::shared::{calls::write, context::PageContext, form::Form};
+
+pub(super) fn greeting(ctx: &PageContext, name: Option<&str>) -> String {
+    let brand = (
+        "brand",
+        ctx.service()
+            .local_branding()
+            .display_name()
+            .to_owned()
+            .into(),
+    );
+    match name {
+        Some(name) => ctx.locale.t_with(
+            "welcome-by-name",
+            &[brand, ("name", name.to_owned().into())],
+        ),
+        None => ctx.locale.t_with("welcome", &[brand]),
+    }
+}
+
+/// Nobody is shown without having ticked this.
+pub(super) fn question(ctx: &PageContext, is_ticked: bool) -> Markup {
+    html! {
+        label.check {
+            input type="checkbox" name="show_on_plan" value="yes" checked[is_ticked] aria-describedby="about-shown";
+            span { (ctx.locale.t("welcome-shown")) }
+        }
+        p.hint #about-shown { (ctx.locale.t("privacy-shown-hint")) }
+    }
+}
+
+/// Stores the answer, and the page's language as that of the member's emails. The member is signed in even if this fails, and can
+/// set both in the profile.
+pub(super) async fn store_choices(ctx: &PageContext, session: &SignedIn, form: &Form) {
+    let service = ctx.service();
+    let stored = async {
+        let caller = service.authenticate(session.access_token.reveal()).await?;
+        let unkeyed = Write::unkeyed(&ctx.context);
+        if form.optional("show_on_plan").is_some() {
+            let change = ProfileChange {
+                show_on_plan: Some(true),
+                ..ProfileChange::default()
+            };
+            write(|| service.change_profile(&caller, &unkeyed, change.clone(), None))
+                .await
+                .0?;
+        }
+        write(|| service.adopt_language(&caller, &unkeyed, ctx.locale.language.into()))
+            .await
+            .0
+    };
+    let stored: Result<(), Failure> = stored.await;
+    if let Err(failure) = stored {
+        tracing::warn!(?failure, "a new member's choices were not stored");
+    }
+}

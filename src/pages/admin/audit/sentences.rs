@@ -1,0 +1,207 @@
+//! The records of the audit log as sentences, in local time.
+
+use maud::{Markup, html};
+use mesto_booking::{
+    Actor, Interval, accounts::identity::Identity, ledger::EventKind, spaces::layout::Space,
+    text::TimeZoneName,
+};
+use mesto_service::reports::audit::ShownRecord;
+
+use crate::{
+    admin::{bookings::occupant_name, people},
+    shared::{context::PageContext, date_bar, dates, i18n},
+};
+
+/// Returns the translated name of an event kind, or its own name if there is no translation.
+pub(super) fn kind(ctx: &PageContext, name: &str) -> String {
+    let id = format!("kind-{}", name.replace('_', "-"));
+    i18n::translate_if_known(ctx.locale.language, &id).unwrap_or_else(|| name.replace('_', " "))
+}
+
+/// A record's time is that of its space, or else of the first of `spaces`. `with_proof` adds each record's place in the chain.
+pub(in crate::admin) fn table(
+    ctx: &PageContext,
+    records: &[ShownRecord],
+    spaces: &[Space],
+    with_proof: bool,
+) -> Markup {
+    let locale = &ctx.locale;
+    let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
+    let usual = spaces
+        .first()
+        .map_or(&utc, |space| &space.details.time_zone);
+    let has_zones =
+        spaces.is_empty() || spaces.iter().any(|space| space.details.time_zone != *usual);
+    let now = mesto_booking::Instant::from_ms(ctx.service().now_ms());
+    html! {
+        table.list.dense.audit {
+            thead { tr {
+                @for id in ["when", "audit-what", "audit-who"] { th scope="col" { (locale.t(id)) } }
+                @if with_proof { th scope="col" { (locale.t("audit-place")) } th scope="col" { (locale.t("audit-chain")) } }
+            } }
+            tbody { @for shown in records {
+                @let (event, zone) = (&shown.record.event, shown.time_zone.as_ref().unwrap_or(usual));
+                tr {
+                    td { time {
+                        (date_bar::near(ctx, dates::local_date(event.at, zone), dates::local_date(now, zone))) ", " (locale.time(event.at, zone))
+                        @if has_zones { " (" (locale.city(zone)) ")" }
+                    } }
+                    th.user-text scope="row" {
+                        @let text = sentence(ctx, shown, spaces, zone);
+                        @if let Some(to) = link(shown) { a href=(to) { (text) } } @else { (text) }
+                    }
+                    td { (actor(ctx, shown)) }
+                    @if with_proof {
+                        @let chain = shown.record.chain.to_string();
+                        td { (event.index) "." (event.ordinal) }
+                        td { code title=(chain) { (chain.get(..10).unwrap_or(&chain)) } }
+                    }
+                }
+            } }
+        }
+    }
+}
+
+fn actor(ctx: &PageContext, shown: &ShownRecord) -> Markup {
+    // Before a user is signed in, the system acts for them.
+    let is_by_its_owner = matches!(
+        shown.record.event.kind,
+        EventKind::Identity(
+            Identity::Registered { .. }
+                | Identity::SessionOpened { .. }
+                | Identity::PasswordReset { .. }
+                | Identity::EmailVerified { .. }
+                | Identity::EmailChanged { .. }
+                | Identity::Linked { .. }
+        )
+    );
+    let (user, otherwise) = match shown.record.event.actor {
+        Actor::Member(_) => (shown.user.as_ref(), "people-erased"),
+        Actor::System => (
+            shown.account.as_ref().filter(|_| is_by_its_owner),
+            "audit-system",
+        ),
+        Actor::Operator => (None, "audit-operator"),
+    };
+    user.map_or_else(
+        || html! { (ctx.locale.t(otherwise)) },
+        |user| people::link(ctx, user),
+    )
+}
+
+/// The time that an event is about.
+fn interval(shown: &ShownRecord) -> Option<Interval> {
+    match shown.record.event.kind {
+        EventKind::Booked { interval, .. }
+        | EventKind::Moved { to: interval, .. }
+        | EventKind::Cancelled { interval, .. }
+        | EventKind::Blocked { interval, .. }
+        | EventKind::Unblocked { interval, .. }
+        | EventKind::WaitJoined { interval, .. }
+        | EventKind::Identity(
+            Identity::DeskReleased { interval, .. } | Identity::DeskTakenBack { interval, .. },
+        ) => Some(interval),
+        _ => Some(shown.booking.as_ref()?.shown.details.booking.interval),
+    }
+}
+
+/// The commonest events have a sentence of their own. Any other is its name, and then whom and what it is about.
+fn sentence(
+    ctx: &PageContext,
+    shown: &ShownRecord,
+    spaces: &[Space],
+    zone: &TimeZoneName,
+) -> String {
+    let (locale, event) = (&ctx.locale, &shown.record.event.kind);
+    let booking = shown.booking.as_ref();
+    let account = shown.account.as_ref().map(|user| people::name(ctx, user));
+    let name = booking.map(|it| occupant_name(ctx, it)).or(account);
+    let desk = shown
+        .desk
+        .as_ref()
+        .map(|desk| &desk.label)
+        .or(booking.map(|it| &it.shown.details.desk_label));
+    let when = interval(shown).map(|interval| locale.short_interval(interval, zone));
+    let value = match event {
+        EventKind::Identity(Identity::RoleSet { role, .. } | Identity::InviteMade { role, .. }) => {
+            Some(people::role(ctx, *role, spaces))
+        }
+        EventKind::Identity(Identity::PlanSet { plan: None, .. }) => {
+            Some(locale.t("membership-no-plan"))
+        }
+        EventKind::Imported { bookings } => Some(bookings.to_string()),
+        _ => shown
+            .plan
+            .as_ref()
+            .or(shown.hall.as_ref())
+            .map(ToString::to_string),
+    };
+    let parts = [
+        ("name", name),
+        ("desk", desk.map(ToString::to_string)),
+        ("when", when),
+        ("value", value),
+    ];
+    let id = match event {
+        EventKind::Booked { .. } => "notice-booked",
+        EventKind::Moved { .. } => "audit-moved",
+        EventKind::Cancelled { .. } => "notice-cancelled",
+        EventKind::CheckedIn { .. } => "notice-checked-in",
+        EventKind::CheckInUndone { .. } => "notice-check-in-undone",
+        EventKind::NoShow { .. } => "audit-no-show",
+        EventKind::Imported { .. } => "audit-imported",
+        EventKind::Identity(Identity::RoleSet { .. }) => "person-role",
+        EventKind::Identity(Identity::PlanSet { .. }) => "person-plan",
+        EventKind::Identity(Identity::DeskAssigned { .. }) => "notice-assigned",
+        EventKind::Identity(Identity::DeskUnassigned { .. }) => "notice-unassigned",
+        EventKind::Identity(Identity::Admitted { .. }) => "person-admitted",
+        _ => {
+            let space = shown
+                .space
+                .as_ref()
+                .filter(|_| booking.is_none())
+                .map(|(_, name)| name.to_string());
+            let about: Vec<String> = parts
+                .into_iter()
+                .filter_map(|(_, part)| part)
+                .chain(space)
+                .collect();
+            let kind = kind(ctx, event.name());
+            return if about.is_empty() {
+                kind
+            } else {
+                format!("{kind}: {}", about.join(", "))
+            };
+        }
+    };
+    locale.t_with(
+        id,
+        &parts.map(|(name, part)| (name, part.unwrap_or_else(|| "–".to_owned()).into())),
+    )
+}
+
+/// The page of the thing that a record is about.
+fn link(shown: &ShownRecord) -> Option<String> {
+    let event = &shown.record.event.kind;
+    if let Some(booking) = event.booking() {
+        return Some(format!("/bookings/{booking}"));
+    }
+    match event {
+        EventKind::Identity(Identity::SettingsChanged { .. }) => Some("/admin/settings".to_owned()),
+        EventKind::Identity(Identity::ProviderSaved { provider }) => {
+            Some(format!("/admin/identity-providers/{provider}"))
+        }
+        EventKind::Webhook(event) => Some(format!("/admin/webhooks/{}", event.webhook)),
+        _ => shown.account.as_ref().map(people::path).or_else(|| {
+            let space = format!("/admin/spaces/{}", shown.space.as_ref()?.0);
+            let hall = match event {
+                EventKind::HallChanged { hall } => Some(*hall),
+                _ => shown.desk.as_ref().map(|desk| desk.hall),
+            };
+            Some(
+                hall.map(|hall| format!("{space}/halls/{hall}"))
+                    .unwrap_or(space),
+            )
+        }),
+    }
+}

@@ -1,0 +1,97 @@
+//! The membership plans that a file of members names and the cluster lacks, and creating them from the preview.
+
+use std::sync::Arc;
+
+use maud::{Markup, html};
+use mesto_booking::{memberships::plan::PlanChange, text::Name};
+use mesto_service::{
+    Failure, Write,
+    imports::file::{Field, Record, Table},
+    memberships::plans::PlanRequest,
+    text,
+};
+
+use super::blocking;
+use crate::{
+    admin::context::AdminContext,
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+    },
+};
+
+/// The most plans that are offered. A column with more values is hardly one of plans.
+const OFFERED_MAX: usize = 12;
+
+pub(super) async fn missing(
+    admin_ctx: &AdminContext,
+    table: &Arc<Table>,
+) -> Result<Vec<Name>, Failure> {
+    if table.header_of(Field::Plan).is_none() {
+        return Ok(Vec::new());
+    }
+    let plans =
+        read(|consistency| admin_ctx.ctx.service().plans(&admin_ctx.admin, consistency)).await?;
+    let mut names: Vec<Name> = plans
+        .indexed
+        .value
+        .into_iter()
+        .map(|plan| plan.name)
+        .collect();
+    let (stored, table) = (names.len(), Arc::clone(table));
+    blocking(move || {
+        for row in table.rows().into_iter().flatten() {
+            let Ok(Record::Member(member)) = row.record else {
+                continue;
+            };
+            let Some(name) = member.plan.and_then(|it| text::parse::<Name>(&it).ok()) else {
+                continue;
+            };
+            if text::named(name.as_str(), names.iter().map(|it| (it.as_str(), ()))).is_empty() {
+                names.push(name);
+            }
+            if names.len() > stored + OFFERED_MAX {
+                return Vec::new();
+            }
+        }
+        names.split_off(stored)
+    })
+    .await
+}
+
+/// Creates them without any limit.
+pub(super) async fn create(admin_ctx: &AdminContext, names: Vec<Name>) -> Result<(), Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    for name in names {
+        let change = PlanChange {
+            name: Some(name),
+            ..PlanChange::default()
+        };
+        let (request, unkeyed) = (
+            PlanRequest {
+                change,
+                ..PlanRequest::default()
+            },
+            Write::unkeyed(&ctx.context),
+        );
+        write(|| {
+            ctx.service()
+                .save_plan(admin, &unkeyed, None, &request, None)
+        })
+        .await
+        .0?;
+    }
+    Ok(())
+}
+
+pub(super) fn offer(ctx: &PageContext, names: &[Name]) -> Markup {
+    let list: Vec<&str> = names.iter().map(Name::as_str).collect();
+    html! {
+        @if !names.is_empty() {
+            div.banner.moving #missing-plans {
+                p.user-text { (ctx.locale.t_with("import-plans-missing", &[("list", list.join(", ").into())])) }
+                button.small name="create_plans" value="yes" { (ctx.locale.t("import-plans-create")) }
+            }
+        }
+    }
+}

@@ -1,0 +1,206 @@
+//! The forms of a member's page: details, plan, role, suspension, the second factor, the invitation link and erasure.
+
+use axum::extract::Path;
+use maud::html;
+use mesto_api::accounts::wire::{account::RoleBody, admin::UserChangeRequest};
+use mesto_booking::accounts::account::{Role, User};
+use mesto_service::{Failure, imports::invitations::INVITATION_DAYS};
+
+use super::{PATH, member, name, path, plan_name, plan_value, role_value};
+use crate::{
+    PageError, PageResult,
+    admin::{
+        context::AdminContext,
+        form_problem,
+        layout::{Section, page},
+    },
+    shared::{
+        calls::{all_spaces, read, write},
+        form::Form,
+        notice::Notice,
+    },
+};
+
+async fn account(admin_ctx: &AdminContext, user: &str) -> Result<User, Failure> {
+    let service = admin_ctx.ctx.service();
+    let found = read(|consistency| service.user(&admin_ctx.admin, consistency, user));
+    Ok(found.await?.indexed.value)
+}
+
+/// A field that the form lacks stays as it is, and so does one that has its old value: a cluster that is not upgraded yet has no
+/// place for it.
+fn request(form: &Form, old: &User) -> UserChangeRequest {
+    let sent = |name| form.all(name).first().map(|_| form.optional(name));
+    let changed = |name, now: Option<String>| sent(name).filter(|typed| *typed != now);
+    let role = form.text("role");
+    let (kind, space) = role.split_once(':').unwrap_or((&role, ""));
+    UserChangeRequest {
+        role: match kind {
+            "member" => Some(RoleBody::Member),
+            "admin" => Some(RoleBody::Admin),
+            "front_desk" => Some(RoleBody::FrontDesk),
+            _ => None,
+        },
+        space: Some(space.to_owned()).filter(|it| !it.is_empty()),
+        status: form.optional("status"),
+        plan: sent("plan"),
+        cancel_bookings: form.optional("cancel_bookings").map(|_| true),
+        display_name: changed("display_name", old.display_name.clone().map(String::from)),
+        email: changed("email", old.email.clone().map(String::from)).map(Option::unwrap_or_default),
+        phone: changed("phone", old.phone.0.clone().map(String::from)),
+        note: changed("note", old.note.0.clone().map(String::from)),
+    }
+}
+
+/// Changes an account, if it still has the version that the form showed.
+pub(crate) async fn change(
+    admin_ctx: AdminContext,
+    Path(user): Path<String>,
+    form: Form,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let old = account(&admin_ctx, &user).await?;
+    let changed = async {
+        let request = request(&form, &old);
+        if request.is_empty() {
+            return Ok(old.clone());
+        }
+        let (change, keyed) = (
+            request.parse(form.text("version").parse().ok())?,
+            form.write(),
+        );
+        let call = || {
+            ctx.service()
+                .change_user(admin, &keyed, &user, change.clone())
+        };
+        Ok(write(call).await.0?.value)
+    };
+    match changed.await {
+        Ok(new) => Ok(notice(&admin_ctx, &form, &old, &new)
+            .await?
+            .back(ctx, &path(&new), "")),
+        Err(failure) => {
+            let problem = form_problem(failure, ctx, &form)?;
+            member::page_of(&admin_ctx.into(), &user, Some((&form, &problem))).await
+        }
+    }
+}
+
+async fn notice(
+    admin_ctx: &AdminContext,
+    form: &Form,
+    old: &User,
+    new: &User,
+) -> Result<Notice, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let has = |field| !form.all(field).is_empty();
+    let (id, value, undo) = if has("role") {
+        let is_risky = new.role != Role::Member && new.email_verified_at.is_none();
+        let spaces = all_spaces(ctx).await?.indexed.value;
+        let id = if is_risky {
+            "person-role-unverified"
+        } else {
+            "person-role"
+        };
+        (
+            id,
+            super::role(ctx, new.role, &spaces),
+            Some(("role", role_value(old.role))),
+        )
+    } else if has("plan") {
+        let plans = read(|consistency| ctx.service().plans(admin, consistency)).await?;
+        let plan = plan_name(ctx, &plan_value(new), &plans.indexed.value);
+        ("person-plan", plan, Some(("plan", plan_value(old))))
+    } else if has("status") && new.is_active() {
+        (
+            "person-admitted",
+            String::new(),
+            Some(("status", "disabled".to_owned())),
+        )
+    } else if has("status") {
+        let id = if has("cancel_bookings") {
+            "person-suspended-and-cancelled"
+        } else {
+            "person-suspended"
+        };
+        (id, String::new(), Some(("status", "active".to_owned())))
+    } else if let Some(email) = new.email.as_ref().filter(|_| new.email != old.email) {
+        ("person-email", email.to_string(), None)
+    } else {
+        ("person-saved", String::new(), None)
+    };
+    let notice = Notice::new(ctx.locale.t_with(
+        id,
+        &[("name", name(ctx, new).into()), ("value", value.into())],
+    ));
+    Ok(match undo.filter(|_| new.version != old.version) {
+        Some(field) => notice.undo(path(new), [field, ("version", new.version.to_string())]),
+        None => notice,
+    })
+}
+
+pub(crate) async fn erase(
+    admin_ctx: AdminContext,
+    Path(user): Path<String>,
+    form: Form,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let old = account(&admin_ctx, &user).await?;
+    if form.optional("sure").is_none() {
+        let problem = Failure::field("/sure", "missing_field", "confirm the erasure").into();
+        return member::page_of(&admin_ctx.into(), &user, Some((&form, &problem))).await;
+    }
+    let (id, keyed) = (old.id.to_string(), form.write());
+    let erased = write(|| ctx.service().erase_user(admin, &keyed, &id))
+        .await
+        .0;
+    erased.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    let text = ctx
+        .locale
+        .t_with("person-erased", &[("name", name(ctx, &old).into())]);
+    Ok(Notice::new(text).at(ctx, PATH, ""))
+}
+
+/// Turns a user's second factor off.
+pub(crate) async fn remove_factor(
+    admin_ctx: AdminContext,
+    Path(user): Path<String>,
+    form: Form,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let (found, keyed) = (account(&admin_ctx, &user).await?, form.write());
+    let removed = write(|| ctx.service().remove_second_factor_of(admin, &keyed, &user))
+        .await
+        .0;
+    removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    let text = ctx
+        .locale
+        .t_with("person-factor-off", &[("name", name(ctx, &found).into())]);
+    Ok(Notice::new(text).back(ctx, &path(&found), ""))
+}
+
+/// Shows the link with which an imported member sets their password, for an administrator to pass on.
+pub(crate) async fn show_invitation(
+    admin_ctx: AdminContext,
+    Path(user): Path<String>,
+    form: Form,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let (service, locale) = (ctx.service(), &ctx.locale);
+    let user = account(&admin_ctx, &user).await?;
+    let path = write(|| service.invitation_link(admin, &ctx.context, user.id))
+        .await
+        .0;
+    let path = path.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    let title = locale.t("imported-link");
+    let main = html! {
+        h1 { (title) }
+        div.banner.done role="status" {
+            label.field { span { @if let Some(email) = &user.email { (email) } } input type="text" readonly value={ (ctx.origin()) (path.reveal()) }; }
+            p { (locale.t_with("imported-link-why", &[("days", INVITATION_DAYS.into())])) }
+            p.fine { (locale.t("imported-link-ends")) }
+        }
+        p { a.button href=(ctx.back()) { (locale.t("back")) } }
+    };
+    Ok(page(ctx, Section::Users, title, &main).once(true).show(ctx))
+}

@@ -1,0 +1,277 @@
+//! The directory of members: search, filters, sorting and totals.
+
+use axum::extract::RawQuery;
+use maud::{Markup, html};
+use mesto_api::{
+    accounts::wire::admin::{parse_role, parse_user_status},
+    extract::address_in_query,
+};
+use mesto_booking::{
+    accounts::account::{Role, User, UserStatus},
+    query::UserFilter,
+    spaces::layout::Space,
+    text::TimeZoneName,
+};
+use mesto_service::{
+    Failure,
+    accounts::directory::{Directory, SortKey, UserSearch, Window},
+    exports::Subject,
+    text::PersonSearch,
+};
+
+use super::{PATH, bulk};
+use crate::{
+    PageResult,
+    admin::{
+        context::StaffContext,
+        imports,
+        inputs::choice,
+        layout::{Section, page},
+    },
+    shared::{
+        calls::read,
+        context::PageContext,
+        dates,
+        empty::empty_state,
+        ignored_parameters::IgnoredParams,
+        links,
+        table::{Sorting, pager},
+    },
+};
+
+pub(super) const PAGE: usize = 50;
+const COLUMNS: [(&str, SortKey); 4] = [
+    ("name", SortKey::Name),
+    ("email", SortKey::Email),
+    ("plan", SortKey::Plan),
+    ("joined", SortKey::Joined),
+];
+
+#[derive(Default)]
+struct Params {
+    q: String,
+    /// The start of an address, from an older link.
+    email: String,
+    plan: String,
+    role: String,
+    status: String,
+    sort: String,
+    offset: usize,
+    ignored: IgnoredParams,
+}
+
+impl Params {
+    fn parse(query: &str) -> Self {
+        let mut params = Self::default();
+        for (name, value) in form_urlencoded::parse(query.as_bytes()) {
+            let mut known = |label, is_known: bool| {
+                let known =
+                    params
+                        .ignored
+                        .known(label, &value, is_known.then(|| value.to_string()));
+                known.unwrap_or_default()
+            };
+            match &*name {
+                "q" => params.q = value.chars().take(PersonSearch::MAX_CHARS).collect(),
+                "email" => params.email = address_in_query(value.trim()).to_lowercase(),
+                "plan" => params.plan = value.to_string(),
+                "role" => params.role = known("user-role", parse_role(&value).is_some()),
+                "status" => params.status = known("state", parse_user_status(&value).is_some()),
+                "sort" => params.sort = known("order", column(&value).is_some()),
+                "offset" => params.offset = value.parse::<u32>().map_or(0, |it| it as usize),
+                _ => {}
+            }
+        }
+        params
+    }
+
+    fn search(&self) -> UserSearch {
+        let given = |text: &String| Some(text.clone()).filter(|it| !it.is_empty());
+        UserSearch {
+            filter: UserFilter {
+                role: parse_role(&self.role),
+                status: parse_user_status(&self.status),
+                email: given(&self.email),
+            },
+            words: PersonSearch::new(&self.q),
+            plan: given(&self.plan),
+        }
+    }
+
+    fn url(&self) -> String {
+        let pairs = [
+            ("q", &self.q),
+            ("email", &self.email),
+            ("plan", &self.plan),
+            ("role", &self.role),
+            ("status", &self.status),
+            ("sort", &self.sort),
+        ];
+        links::with_given(PATH, pairs.map(|(name, value)| (name, value.clone())))
+    }
+}
+
+fn column(sort: &str) -> Option<(&'static str, SortKey)> {
+    let name = sort.strip_prefix('-').unwrap_or(sort);
+    COLUMNS.into_iter().find(|(own, _)| *own == name)
+}
+
+pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> PageResult {
+    let StaffContext { ctx, staff, caller } = &staff_ctx;
+    let (service, locale) = (ctx.service(), &ctx.locale);
+    let mut params = Params::parse(&query.unwrap_or_default());
+    let (name, sort) = column(&params.sort).unwrap_or(COLUMNS[0]);
+    let descending = params.sort.starts_with('-');
+    let window = Window {
+        sort,
+        descending,
+        offset: params.offset,
+        limit: PAGE,
+    };
+    let found = loop {
+        let search = params.search();
+        match read(|consistency| service.directory(staff, consistency, &search, window)).await {
+            Err(Failure::NotFound(_)) if search.plan.is_some() => params
+                .ignored
+                .note("membership-plan", &std::mem::take(&mut params.plan)),
+            found => break found.map_err(super::hidden)?,
+        }
+    };
+    let (directory, url) = (&found.indexed.value, params.url());
+    let spaces = staff_ctx.spaces().await?;
+    let is_admin = caller.role == Role::Admin;
+    let sorting = Sorting {
+        url: &url,
+        column: name,
+        descending,
+    };
+    let main = html! {
+        div.page-head {
+            h1 { (locale.t("admin-users")) }
+            (totals(ctx, directory))
+            @if is_admin { a.button.small.main href="/admin/invites" { (locale.t("invite-make-title")) } }
+        }
+        (filters(ctx, &params, directory))
+        div #results {
+            (params.ignored.show(locale))
+            @if !directory.complete { p.alert { (locale.t("people-incomplete")) } }
+            @if directory.rows.is_empty() {
+                (empty_state(ctx, "empty-filtered", &[(PATH, "empty-clear-filters")]))
+            } @else {
+                form method="post" action=(PATH) data-send {
+                    (ctx.hidden_fields())
+                    (table(ctx, directory, sorting, &spaces, is_admin))
+                    @if is_admin { (bulk::bar(ctx, &directory.plans)) }
+                }
+                (pager(ctx, &url, params.offset, PAGE, directory.found))
+            }
+        }
+        @if is_admin && directory.totals.all == 1 {
+            (empty_state(ctx, "empty-members", &[("/admin/imports/members", "import-members"), ("/admin/invites", "setup-invite")]))
+        }
+        @if is_admin { (imports::file_links(ctx, Subject::Members, &[])) }
+    };
+    Ok(page(ctx, Section::Users, locale.t("admin-users"), &main)
+        .at_index(found.indexed.index, found.stale)
+        .show(ctx))
+}
+
+fn totals(ctx: &PageContext, directory: &Directory) -> Markup {
+    let totals = directory.totals;
+    let without_plan = if directory.plans.is_empty() {
+        0
+    } else {
+        totals.without_plan
+    };
+    let parts = [
+        ("people-total", totals.all, ""),
+        ("people-without-plan", without_plan, "?plan=none"),
+        ("people-suspended", totals.suspended, "?status=disabled"),
+    ];
+    html! {
+        p.links.totals {
+            @for (id, count, query) in parts.into_iter().filter(|(_, count, _)| *count > 0) {
+                a href={ (PATH) (query) } { (ctx.locale.t_with(id, &[("count", count.into())])) }
+            }
+        }
+    }
+}
+
+fn filters(ctx: &PageContext, params: &Params, directory: &Directory) -> Markup {
+    let locale = &ctx.locale;
+    let any = || std::iter::once((String::new(), locale.t("any")));
+    let options = |family: &str, names: [&str; 3]| {
+        let word = |name: &str| locale.t(&format!("{family}-{}", name.replace('_', "-")));
+        any().chain(names.map(|name| (name.to_owned(), word(name))))
+    };
+    let plans = directory
+        .plans
+        .iter()
+        .map(|plan| (plan.id.to_string(), plan.name.to_string()));
+    let plans = any()
+        .chain(plans)
+        .chain([("none".to_owned(), locale.t("membership-no-plan"))]);
+    let typed = if params.q.is_empty() {
+        &params.email
+    } else {
+        &params.q
+    };
+    html! {
+        form.filter.compact method="get" action=(PATH) data-updates="results" {
+            label.field.search { span { (locale.t("picker-placeholder")) } input type="search" name="q" value=(typed) maxlength=(PersonSearch::MAX_CHARS) autocomplete="off"; }
+            @if !directory.plans.is_empty() { (choice("plan", &locale.t("membership-plan"), plans, &params.plan)) }
+            (choice("role", &locale.t("user-role"), options("role", ["member", "front_desk", "admin"]), &params.role))
+            (choice("status", &locale.t("state"), options("account", ["active", "disabled", "erased"]), &params.status))
+            @if !params.sort.is_empty() { input type="hidden" name="sort" value=(params.sort); }
+            button.show { (locale.t("show")) }
+        }
+    }
+}
+
+fn table(
+    ctx: &PageContext,
+    directory: &Directory,
+    sorting: Sorting<'_>,
+    spaces: &[Space],
+    can_select: bool,
+) -> Markup {
+    let locale = &ctx.locale;
+    let utc: TimeZoneName = "UTC".parse().expect("UTC is the name of a zone");
+    let zone = spaces
+        .first()
+        .map_or(&utc, |space| &space.details.time_zone);
+    let is_selectable = |user: &User| user.status != UserStatus::Erased;
+    let all = directory
+        .rows
+        .iter()
+        .filter(|(user, _)| is_selectable(user));
+    let all: Vec<String> = all.map(|(user, _)| user.id.to_string()).collect();
+    html! {
+        div.scroll { table.dense.directory {
+            thead { tr {
+                @if can_select { td.select { input type="checkbox" name="users" value=(all.join(" ")) data-select-all aria-label=(locale.t("people-select-all")); } }
+                (sorting.heading("name", &locale.t("name")))
+                (sorting.heading("email", &locale.t("email")))
+                th scope="col" { (locale.t("phone")) }
+                (sorting.heading("plan", &locale.t("membership-plan")))
+                th scope="col" { (locale.t("state")) }
+                (sorting.heading("joined", &locale.t("user-since")))
+            } }
+            tbody { @for (user, needs_invitation) in &directory.rows {
+                @let (name, joined) = (super::name(ctx, user), dates::local_date(user.created_at, zone));
+                tr id=(user.id) {
+                    @if can_select { td.select { @if is_selectable(user) { input type="checkbox" name="users" value=(user.id) aria-label=(name); } } }
+                    th scope="row" {
+                        a.user-text href=(super::path(user)) { (name) }
+                        @if user.role != Role::Member { " " span.tag.mine { (super::role(ctx, user.role, spaces)) } }
+                    }
+                    td { @if let Some(email) = &user.email { (email) } }
+                    td.minor { @if let Some(phone) = &user.phone.0 { (phone) } }
+                    td { @if user.plan.0.is_some() { (super::plan_name(ctx, &super::plan_value(user), &directory.plans)) } }
+                    td { (super::status(ctx, user, *needs_invitation)) }
+                    td.minor { time datetime=(joined) { (joined) } }
+                }
+            } }
+        } }
+    }
+}

@@ -1,0 +1,325 @@
+//! A member's page: bookings, plan and usage, assigned desks, details, the staff note and history.
+//!
+//! The front desk sees it without its forms and history, and with the bookings and desks of its own space only.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_api::problem::Problem;
+use mesto_booking::{
+    accounts::account::{Role, User, UserStatus},
+    bookings::booking::BookingStatus,
+    spaces::layout::Space,
+};
+use mesto_service::{
+    Admin, Failure,
+    accounts::directory::MemberDetails,
+    bookings::booking_list::{BookingList, Listed, Order},
+    reports::audit::AuditQuery,
+};
+
+use super::{name, path, plan_name, plan_value, role_value};
+use crate::{
+    PageResult,
+    admin::{
+        audit, cancel,
+        context::StaffContext,
+        inputs::{Draft, FormField, choice, error_summary},
+        layout::{Section, page},
+    },
+    shared::{calls::read, context::PageContext, form::Form, links},
+};
+
+/// The most upcoming bookings that are read, and the most of each list that are shown.
+const UPCOMING_MAX: usize = 200;
+const SHOWN: usize = 8;
+
+type Sent<'a> = Option<(&'a Form, &'a Problem)>;
+
+pub(crate) async fn show(staff_ctx: StaffContext, Path(user): Path<String>) -> PageResult {
+    page_of(&staff_ctx, &user, None).await
+}
+
+/// `sent` is a form that was refused.
+pub(super) async fn page_of(staff_ctx: &StaffContext, user: &str, sent: Sent<'_>) -> PageResult {
+    let StaffContext { ctx, caller, staff } = staff_ctx;
+    let (service, locale) = (ctx.service(), &ctx.locale);
+    let found = read(|consistency| service.member_details(staff, consistency, user)).await;
+    let found = found.map_err(super::hidden)?;
+    let (member, spaces) = (&found.indexed.value, staff_ctx.spaces().await?);
+    let user = &member.user;
+    let mut upcoming = bookings(staff_ctx, user, BookingStatus::Active, UPCOMING_MAX).await?;
+    upcoming.sort_by_key(|listed| listed.shown.details.booking.interval);
+    let past = bookings(staff_ctx, user, BookingStatus::Past, SHOWN).await?;
+    let is_admin = caller.role == Role::Admin;
+    let history = if is_admin {
+        Some(history(staff_ctx, user, &spaces).await?)
+    } else {
+        None
+    };
+    let can_change = is_admin && user.status != UserStatus::Erased;
+    let in_use: Vec<_> = spaces.iter().filter(|space| !space.is_archived()).collect();
+    let who = user
+        .email
+        .as_ref()
+        .map_or_else(|| user.id.to_string(), ToString::to_string);
+    let main = html! {
+        div.page-head {
+            h1.user-text { (name(ctx, user)) " " (super::status(ctx, user, member.needs_invitation)) }
+            @if user.is_active() { p.links {
+                @for space in &in_use {
+                    a.button.main href=(links::with_query(&format!("/admin/spaces/{}/book", space.details.slug), [("user", who.clone())])) {
+                        @if in_use.len() == 1 { (locale.t("person-book")) }
+                        @else { (locale.t_with("person-book-in", &[("space", space.details.name.to_string().into())])) }
+                    }
+                }
+            } }
+        }
+        (error_summary(ctx, sent.map(|(_, problem)| problem)))
+        div.member {
+            div {
+                section.card #bookings {
+                    h2 { (locale.t("next")) }
+                    @if upcoming.is_empty() { p.fine { (locale.t("person-no-bookings")) } } @else { (booking_table(ctx, &upcoming)) }
+                    @if !past.is_empty() { h2 { (locale.t("person-past")) } (booking_table(ctx, &past)) }
+                    p { a href=(links::with_query("/admin/bookings", [("user", who.clone())])) { (locale.t("person-all-bookings")) } }
+                }
+                @if let Some(history) = history { (history) }
+            }
+            div {
+                (membership(ctx, member, can_change))
+                @if can_change { (details_form(ctx, user, sent)) } @else { (details(ctx, user)) }
+                @if can_change && user.id != caller.user { (access(ctx, member, &spaces, &upcoming)) }
+            }
+        }
+    };
+    let status = sent.map(|(_, problem)| problem.code().status());
+    Ok(page(ctx, Section::Users, name(ctx, user), &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
+}
+
+async fn bookings(
+    staff_ctx: &StaffContext,
+    user: &User,
+    status: BookingStatus,
+    limit: usize,
+) -> Result<Vec<Listed>, Failure> {
+    let wanted = BookingList {
+        space: match staff_ctx.caller.role {
+            Role::FrontDesk(space) => Some(space.to_string()),
+            Role::Admin | Role::Member => None,
+        },
+        hall: None,
+        desk: None,
+        user: Some(user.id.to_string()),
+        status: Some(status),
+        from: None,
+        to: None,
+        order: Order::Newest(None),
+        limit,
+    };
+    let service = staff_ctx.ctx.service();
+    let found = read(|consistency| service.list_bookings(&staff_ctx.staff, consistency, &wanted));
+    Ok(found.await?.indexed.value.0)
+}
+
+fn booking_table(ctx: &PageContext, bookings: &[Listed]) -> Markup {
+    let (locale, now_ms) = (&ctx.locale, ctx.service().now_ms());
+    html! {
+        table.dense { tbody { @for listed in bookings.iter().take(SHOWN) {
+            @let (details, booking) = (&listed.shown.details, &listed.shown.details.booking);
+            tr id=(booking.id) {
+                th scope="row" { a href={ "/bookings/" (booking.id) } { (details.desk_label) } }
+                td {
+                    (ctx.interval(booking.interval, &details.time_zone))
+                    @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
+                    @if booking.released_at.is_some() { " " span.tag.bad { (locale.t("kind-no-show")) } }
+                }
+                td.do { @if booking.interval.starts().as_ms() > now_ms { (cancel::link(ctx, listed, ctx.back())) } }
+            }
+        } } }
+    }
+}
+
+async fn history(
+    staff_ctx: &StaffContext,
+    user: &User,
+    spaces: &[Space],
+) -> Result<Markup, Failure> {
+    let (ctx, admin) = (&staff_ctx.ctx, Admin::User(staff_ctx.caller));
+    let wanted = AuditQuery {
+        account: Some(user.id.to_string()),
+        limit: SHOWN,
+        ..AuditQuery::default()
+    };
+    let records = read(|consistency| ctx.service().audit(&admin, consistency, &wanted)).await?;
+    let records = records.indexed.value.items;
+    Ok(html! {
+        section.card #history {
+            h2 { (ctx.locale.t("person-history")) }
+            @if !records.is_empty() { (audit::table(ctx, &records, spaces, false)) }
+            p { a href=(links::with_query("/admin/audit", [("account", user.id.to_string())])) { (ctx.locale.t("person-all-history")) } }
+        }
+    })
+}
+
+/// A form that changes the account, if it still has this version.
+fn change_form(ctx: &PageContext, user: &User, fields: &Markup) -> Markup {
+    html! {
+        form.inline method="post" action=(path(user)) data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="version" value=(user.version);
+            (fields)
+        }
+    }
+}
+
+fn membership(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
+    let (locale, user, allowance) = (&ctx.locale, &member.user, &member.allowance);
+    let plans = member
+        .plans
+        .iter()
+        .map(|plan| (plan.id.to_string(), plan.name.to_string()));
+    let plans = std::iter::once((String::new(), locale.t("membership-no-plan"))).chain(plans);
+    let length = |ms| locale.length(ms).into();
+    html! {
+        section.card #membership {
+            h2 { (locale.t("membership")) }
+            @if can_change && !member.plans.is_empty() {
+                (change_form(ctx, user, &html! {
+                    (choice("plan", &locale.t("membership-plan"), plans, &plan_value(user)))
+                    button { (locale.t("membership-set")) }
+                }))
+            } @else { p { strong { (plan_name(ctx, &plan_value(user), &member.plans)) } } }
+            dl.facts {
+                dt { (locale.t("person-this-month")) }
+                dd.who {
+                    @if let Some(left) = allowance.left_ms() { (locale.t_with("person-booked-and-left", &[("booked", length(allowance.booked_ms)), ("left", length(left))])) }
+                    @else { (locale.t_with("person-booked", &[("booked", length(allowance.booked_ms))])) }
+                }
+                @for assigned in &member.desks {
+                    dt { (locale.t("person-desk")) }
+                    dd.who { (assigned.desk.label) ", " (assigned.space.details.name) }
+                }
+            }
+        }
+    }
+}
+
+fn details(ctx: &PageContext, user: &User) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        section.card #details {
+            h2 { (locale.t("profile-you")) }
+            dl.facts {
+                @if let Some(email) = &user.email { dt { (locale.t("email")) } dd.who.user-text { (email) } }
+                @if let Some(phone) = &user.phone.0 { dt { (locale.t("phone")) } dd.who.user-text { (phone) } }
+                @if let Some(note) = &user.note.0 { dt { (locale.t("person-note")) } dd.who.user-text { (note) } }
+            }
+        }
+    }
+}
+
+fn details_form(ctx: &PageContext, user: &User, sent: Sent<'_>) -> Markup {
+    let locale = &ctx.locale;
+    let sent = sent.filter(|(form, _)| !form.all("display_name").is_empty());
+    let draft = Draft::new(ctx, sent);
+    let field = |name, label, kind, now: Option<String>, hint: Option<&str>| {
+        let now = now.unwrap_or_default();
+        let field = FormField {
+            name,
+            label: locale.t(label),
+            kind,
+            value: draft.value(name, &now),
+            hint: draft
+                .clash(name, &now, &now)
+                .or(hint.map(|id| locale.t(id))),
+            required: kind == "email",
+        };
+        html! { (field.show(ctx, sent.map(|(_, problem)| problem))) (draft.shown(name, [now.as_str()])) }
+    };
+    let email_hint = if user.email_verified_at.is_some() {
+        "person-email-hint"
+    } else {
+        "user-unproven"
+    };
+    html! {
+        form.card.stack #details method="post" action=(path(user)) data-send {
+            (ctx.hidden_fields())
+            (draft.version("version", user.version))
+            h2 { (locale.t("profile-you")) }
+            div.columns {
+                (field("display_name", "name", "text", user.display_name.clone().map(String::from), None))
+                (field("phone", "phone", "tel", user.phone.0.clone().map(String::from), None))
+            }
+            @if user.role == Role::Admin {
+                p.user-text { @if let Some(email) = &user.email { (email) } br; span.fine { (locale.t("person-email-admin")) } }
+            } @else { (field("email", "email", "email", user.email.clone().map(String::from), Some(email_hint))) }
+            (field("note", "person-note", "textarea", user.note.0.clone().map(String::from), Some("person-note-hint")))
+            button { (locale.t("save")) }
+        }
+    }
+}
+
+/// The role, and the actions that give or end access. Those that cannot be undone ask first.
+fn access(
+    ctx: &PageContext,
+    member: &MemberDetails,
+    spaces: &[Space],
+    upcoming: &[Listed],
+) -> Markup {
+    let (locale, user) = (&ctx.locale, &member.user);
+    let mut roles = vec![Role::Member, Role::Admin];
+    roles.extend(spaces.iter().map(|space| Role::FrontDesk(space.id)));
+    // A space may be newer than the list of spaces, and saving the form unchanged must not remove its front desk.
+    roles.extend(Some(user.role).filter(|own| !roles.contains(own)));
+    let roles = roles
+        .into_iter()
+        .map(|role| (role_value(role), super::role(ctx, role, spaces)));
+    let has_started =
+        |it: &&Listed| it.shown.details.booking.interval.starts().as_ms() <= ctx.service().now_ms();
+    let cancellable = upcoming.len() - upcoming.iter().filter(has_started).count();
+    let post = |action: &str, fields: Markup| {
+        html! {
+            form.stack method="post" action={ (path(user)) "/" (action) } data-send { (ctx.hidden_fields()) (fields) }
+        }
+    };
+    html! {
+        section.card #access {
+            h2 { (locale.t("person-access")) }
+            (change_form(ctx, user, &html! {
+                (choice("role", &locale.t("user-role"), roles, &role_value(user.role)))
+                button { (locale.t("user-give-role")) }
+            }))
+            @if member.needs_invitation && !user.is_admin() { (post("invitation", html! { button.small { (locale.t("imported-link")) } })) }
+            @if member.has_second_factor { details.sure {
+                summary.grave { (locale.t("user-factor-off")) "…" }
+                p.hint { (locale.t("user-factor-why")) }
+                (post("second-factor", html! { button.small.danger { (locale.t("user-factor-sure")) } }))
+            } }
+            @if user.is_active() { details.sure #suspend {
+                summary.grave { (locale.t("user-bar")) "…" }
+                p.hint { (locale.t("person-suspend-why")) }
+                (change_form(ctx, user, &html! {
+                    input type="hidden" name="status" value="disabled";
+                    @if cancellable > 0 { label.check {
+                        input type="checkbox" name="cancel_bookings" value="yes" checked;
+                        span { (locale.t_with("person-cancel-bookings", &[("count", cancellable.into())])) }
+                    } }
+                    button.small.danger { (locale.t("user-bar")) }
+                }))
+            } } @else {
+                (change_form(ctx, user, &html! { input type="hidden" name="status" value="active"; button { (locale.t("user-admit")) } }))
+            }
+            details.sure #erase {
+                summary.grave { (locale.t("erase")) "…" }
+                p.hint { (locale.t("person-erase-why")) }
+                (post("erase", html! {
+                    label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.t("person-erase-sure")) } }
+                    button.small.danger { (locale.t("erase")) }
+                }))
+            }
+        }
+    }
+}

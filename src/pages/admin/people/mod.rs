@@ -1,0 +1,91 @@
+//! People: the directory, a page for each member, and changes to one account or to many.
+
+pub(super) mod bulk;
+pub(super) mod changes;
+pub(super) mod directory;
+pub(super) mod member;
+
+use maud::{Markup, html};
+use mesto_booking::{
+    accounts::account::{Role, User, UserStatus},
+    memberships::plan::MembershipPlan,
+    spaces::layout::Space,
+};
+use mesto_service::Failure;
+
+use super::layout::sees_members;
+use crate::{PageError, shared::context::PageContext};
+
+const PATH: &str = "/admin/users";
+
+pub(super) fn path(user: &User) -> String {
+    format!("{PATH}/{}", user.id)
+}
+
+/// A user's name, or their address, or a word for an erased account.
+pub(super) fn name(ctx: &PageContext, user: &User) -> String {
+    match user.name() {
+        "" => ctx.locale.t("people-erased"),
+        name => name.to_owned(),
+    }
+}
+
+/// A user's name, as a link for those who may open the user's page.
+pub(super) fn link(ctx: &PageContext, user: &User) -> Markup {
+    html! {
+        @if sees_members(ctx) { a.user-text href=(path(user)) { (name(ctx, user)) } } @else { (name(ctx, user)) }
+    }
+}
+
+/// Returns a role's name, including the space for a front desk role.
+pub(super) fn role(ctx: &PageContext, role: Role, spaces: &[Space]) -> String {
+    let locale = &ctx.locale;
+    match role {
+        Role::Member => locale.t("role-member"),
+        Role::Admin => locale.t("role-admin"),
+        Role::FrontDesk(id) => match spaces.iter().find(|space| space.id == id) {
+            Some(space) => format!("{}: {}", locale.t("role-front-desk"), space.details.name),
+            None => locale.t("role-front-desk"),
+        },
+    }
+}
+
+/// A role in a form. A front desk has its space behind a colon.
+fn role_value(role: Role) -> String {
+    match role {
+        Role::Member => "member".to_owned(),
+        Role::Admin => "admin".to_owned(),
+        Role::FrontDesk(space) => format!("front_desk:{space}"),
+    }
+}
+
+/// A user's plan in a form.
+fn plan_value(user: &User) -> String {
+    user.plan.0.map(|id| id.to_string()).unwrap_or_default()
+}
+
+fn plan_name(ctx: &PageContext, value: &str, plans: &[MembershipPlan]) -> String {
+    let plan = plans.iter().find(|plan| plan.id.to_string() == value);
+    plan.map_or_else(
+        || ctx.locale.t("membership-no-plan"),
+        |plan| plan.name.to_string(),
+    )
+}
+
+fn status(ctx: &PageContext, user: &User, needs_invitation: bool) -> Markup {
+    let id = match user.status {
+        UserStatus::Active if needs_invitation => "people-no-password",
+        UserStatus::Active => "account-active",
+        UserStatus::Disabled => "account-disabled",
+        UserStatus::Erased => "account-erased",
+    };
+    html! { span.tag.free[id == "account-active"].bad[user.status == UserStatus::Disabled] { (ctx.locale.t(id)) } }
+}
+
+/// To a front desk that may not see members, these pages do not exist.
+fn hidden(failure: Failure) -> PageError {
+    match failure {
+        Failure::Forbidden => Failure::NotFound("page").into(),
+        failure => failure.into(),
+    }
+}

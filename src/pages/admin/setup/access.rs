@@ -1,0 +1,111 @@
+//! The step of the setup guide that asks who may join, and what the front desk may see.
+
+use axum::extract::RawQuery;
+use maud::html;
+use mesto_api::{accounts::wire::settings::SettingsBody, problem::Problem};
+use mesto_booking::settings::Registration;
+
+use super::{Step, page, space_in};
+use crate::{
+    PageResult,
+    admin::{
+        context::AdminContext,
+        form_problem,
+        inputs::{FormField, error_summary},
+        settings::{POLICIES, patch_of},
+    },
+    shared::{
+        calls::{read, write},
+        form::Form,
+        layout::redirect,
+    },
+};
+
+pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
+    shown(&admin_ctx, &space_in(query.as_deref()), None).await
+}
+
+async fn shown(
+    admin_ctx: &AdminContext,
+    space: &str,
+    sent: Option<(&Form, &Problem)>,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let now = read(|consistency| ctx.service().settings(admin, consistency))
+        .await?
+        .indexed
+        .value;
+    let (locale, body, is_new) = (&ctx.locale, SettingsBody::show(&now), now.version == 0);
+    let (form, problem) = sent.unzip();
+    let stored = POLICIES
+        .iter()
+        .find(|(_, policy)| *policy == body.registration.policy && !is_new);
+    let policy = form.map_or_else(
+        || stored.map_or("invitation", |(name, _)| name).to_owned(),
+        |it| it.text("policy"),
+    );
+    let sees = form.map_or(is_new || body.front_desk_sees_members, |it| {
+        it.optional("front_desk_sees_members").is_some()
+    });
+    let domains = FormField {
+        name: "registration/domains",
+        label: locale.t("registration-which"),
+        kind: "text",
+        value: form.map_or_else(
+            || body.registration.domains.join(" "),
+            |it| it.text("registration/domains"),
+        ),
+        hint: Some(locale.t("setup-domains-hint")),
+        required: false,
+    };
+    let main = html! {
+        form.card.stack method="post" action="/admin/setup/access" data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="space" value=(space);
+            (error_summary(ctx, problem))
+            fieldset { legend { (locale.t("registration")) }
+                @for (name, _) in POLICIES { label.check { input type="radio" name="policy" value=(name) checked[policy == name]; span { (locale.t(&format!("registration-{name}"))) } } }
+            }
+            p.hint { (locale.t("setup-access-hint")) }
+            (domains.show(ctx, problem))
+            label.check { input type="checkbox" name="front_desk_sees_members" value="yes" checked[sees]; span { (locale.t("settings-front-desk")) } }
+            button.main { (locale.t("save")) }
+        }
+    };
+    let status = problem.map(|it| it.code().status()).unwrap_or_default();
+    Ok(page(
+        admin_ctx,
+        Step::Access,
+        space,
+        locale.t("setup-access"),
+        &main,
+    )
+    .await?
+    .status(status)
+    .show(ctx))
+}
+
+pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let saved = async {
+        let mut change = patch_of(&form)?.parse(None)?;
+        // Anybody can type an address in a domain, so it must be proven.
+        change.verify_email =
+            matches!(change.registration, Some(Registration::Domains(_))).then_some(true);
+        change.front_desk_sees_members = Some(form.optional("front_desk_sees_members").is_some());
+        let keyed = form.write();
+        write(|| ctx.service().change_settings(admin, &keyed, change.clone()))
+            .await
+            .0
+    };
+    match saved.await {
+        Ok(_) => Ok(redirect(
+            &Step::Access.next_link(&form.text("space")),
+            Vec::new(),
+        )),
+        Err(failure) => {
+            let problem = form_problem(failure, ctx, &form)?;
+            shown(&admin_ctx, &form.text("space"), Some((&form, &problem))).await
+        }
+    }
+}

@@ -1,0 +1,307 @@
+//! The booking rules as people say them: choices in hours and minutes, and sentences that say what the stored rules mean.
+//!
+//! A field sends the number that the rule stores, such as a count of slots; only its words are in hours.
+
+use std::collections::BTreeSet;
+
+use maud::{Markup, html};
+use mesto_api::{
+    problem::Problem,
+    spaces::wire::{CheckInBody, RulesBody},
+};
+use mesto_booking::{
+    instant::MINUTE_MS,
+    spaces::{
+        layout::{MAX_BUFFER_MINUTES, MAX_DAYS_AHEAD, MAX_NOTICE_MINUTES, Rules},
+        rules::{MAX_CHECK_IN_MINUTES, MAX_GUESTS_PER_MEMBER},
+    },
+};
+use mesto_service::{FieldError, spaces::layout::WholeSpace};
+
+use crate::{
+    admin::inputs::{Draft, FormField, first, number},
+    shared::{context::PageContext, form::Form, locale::Locale},
+};
+
+pub(super) const RUNNING_SLOT: &str = "rules/book_running_slot";
+/// How long before the start check-in opens, unless that is set.
+pub(super) const OPENS_MINUTES: u16 = 15;
+
+/// The kind of a rule's number, with the values that are offered.
+#[derive(Clone, Copy)]
+pub(super) enum Unit {
+    Count(&'static [u32]),
+    Minutes(&'static [u32]),
+    Slots,
+}
+
+pub(super) struct Rule {
+    /// The end of its field's name.
+    pub(super) name: &'static str,
+    pub(super) unit: Unit,
+    /// The message for the rule without a value, if it can be left out.
+    pub(super) off: Option<&'static str>,
+    pub(super) value: fn(&Rules) -> Option<u32>,
+    /// The message that says what a value means.
+    meaning: &'static str,
+}
+
+const NOTICE: Unit = Unit::Minutes(&[0, 15, 30, 60, 120, 240, 480, 720, 1_440, 2_880]);
+const SOME: Unit = Unit::Count(&[
+    0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 35, 40, 50, 60,
+]);
+/// The lengths of a booking that are offered, in minutes, as far as they are whole slots.
+const LENGTHS: [u32; 19] = [
+    15, 30, 45, 60, 90, 120, 180, 240, 300, 360, 420, 480, 540, 600, 720, 1_440, 2_880, 4_320,
+    10_080,
+];
+
+const fn rule(
+    name: &'static str,
+    unit: Unit,
+    off: Option<&'static str>,
+    meaning: &'static str,
+    value: fn(&Rules) -> Option<u32>,
+) -> Rule {
+    Rule {
+        name,
+        unit,
+        off,
+        value,
+        meaning,
+    }
+}
+
+pub(super) const RULES: [Rule; 11] = [
+    rule(
+        "days_ahead",
+        Unit::Count(&[0, 1, 3, 7, 14, 21, 30, 60, 90, 180, 366]),
+        None,
+        "means-days-ahead",
+        |it| Some(it.days_ahead.into()),
+    ),
+    rule(
+        "shortest_slots",
+        Unit::Slots,
+        Some("rule-no-limit"),
+        "means-shortest",
+        |it| it.shortest_slots.map(u32::from),
+    ),
+    rule(
+        "longest_slots",
+        Unit::Slots,
+        Some("rule-no-limit"),
+        "means-longest",
+        |it| it.longest_slots.map(u32::from),
+    ),
+    rule(
+        "minimum_notice_minutes",
+        NOTICE,
+        None,
+        "means-notice",
+        |it| Some(it.minimum_notice_minutes),
+    ),
+    rule(
+        "cancel_notice_minutes",
+        NOTICE,
+        None,
+        "means-cancel-notice",
+        |it| Some(it.cancel_notice_minutes),
+    ),
+    rule(
+        "buffer_minutes",
+        Unit::Minutes(&[0, 5, 10, 15, 30, 60]),
+        None,
+        "means-buffer",
+        |it| Some(it.buffer_minutes.into()),
+    ),
+    rule(
+        "open_bookings_per_user",
+        SOME,
+        Some("rule-no-limit"),
+        "means-open-bookings",
+        |it| it.open_bookings_per_user.map(u32::from),
+    ),
+    rule(
+        "hours_per_week",
+        SOME,
+        Some("rule-no-limit"),
+        "means-weekly-hours",
+        |it| it.hours_per_week.map(u32::from),
+    ),
+    rule(
+        "guests_per_member",
+        Unit::Count(&[0, 1, 2, 3, 4, 5, 10]),
+        None,
+        "means-guests",
+        |it| Some(it.guests_per_member.0.unwrap_or(0).into()),
+    ),
+    rule(
+        "check_in/release_minutes_after",
+        Unit::Minutes(&[5, 10, 15, 20, 30, 45, 60, 120]),
+        Some("rule-no-check-in"),
+        "means-check-in",
+        |it| it.check_in.map(|it| it.release_minutes_after.into()),
+    ),
+    rule(
+        "check_in/opens_minutes_before",
+        Unit::Minutes(&[0, 5, 10, 15, 30, 60, 120]),
+        Some("rule-usual"),
+        "means-check-in-opens",
+        |it| it.check_in.map(|it| it.opens_minutes_before.into()),
+    ),
+];
+
+impl Rule {
+    pub(super) fn field(&self) -> String {
+        format!("rules/{}", self.name)
+    }
+
+    pub(super) fn label(&self, locale: &Locale) -> String {
+        locale.t(&format!("rule-{}", self.name.replace(['_', '/'], "-")))
+    }
+
+    pub(super) fn word(&self, locale: &Locale, slot_minutes: u16, value: Option<u32>) -> String {
+        let length = |minutes: u64| locale.length(minutes * MINUTE_MS);
+        match (self.unit, value) {
+            (_, None) => locale.t(self.off.unwrap_or("rule-no-limit")),
+            (Unit::Count(_), Some(count)) => count.to_string(),
+            (Unit::Minutes(_), Some(0)) => locale.t("rule-none"),
+            (Unit::Minutes(_), Some(minutes)) => length(minutes.into()),
+            (Unit::Slots, Some(slots)) => length(u64::from(slots) * u64::from(slot_minutes)),
+        }
+    }
+
+    /// The usual values and those in `also`, each with its words.
+    pub(super) fn options(
+        &self,
+        locale: &Locale,
+        slot_minutes: u16,
+        also: impl IntoIterator<Item = u32>,
+    ) -> Vec<(String, String)> {
+        let slot = u32::from(slot_minutes);
+        let mut values: BTreeSet<u32> = match self.unit {
+            Unit::Count(values) | Unit::Minutes(values) => values.iter().copied().collect(),
+            Unit::Slots => LENGTHS
+                .iter()
+                .filter(|it| it.is_multiple_of(slot))
+                .map(|it| it / slot)
+                .chain(1..=3)
+                .collect(),
+        };
+        values.extend(also);
+        let option = |value: u32| {
+            (
+                value.to_string(),
+                self.word(locale, slot_minutes, Some(value)),
+            )
+        };
+        values.into_iter().map(option).collect()
+    }
+}
+
+/// A sentence for each rule that limits something.
+pub(super) fn meaning(locale: &Locale, rules: &Rules, slot_minutes: u16) -> Markup {
+    let sentence = |rule: &Rule| {
+        let value = (rule.value)(rules)
+            .filter(|value| *value > 0 || matches!(rule.unit, Unit::Count(_)))?;
+        let with = [
+            ("count", value.into()),
+            ("time", rule.word(locale, slot_minutes, Some(value)).into()),
+        ];
+        Some(locale.t_with(rule.meaning, &with))
+    };
+    html! { ul.rules-meaning { @for sentence in RULES.iter().filter_map(sentence) { li { (sentence) } } } }
+}
+
+pub(super) fn space_fields(
+    ctx: &PageContext,
+    whole: &WholeSpace,
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
+    let (locale, details, draft) = (&ctx.locale, &whole.space.details, Draft::new(ctx, sent));
+    let (rules, slot_minutes) = (&details.rules, details.slot_minutes);
+    let field = |rule: &Rule| {
+        let (name, value) = (rule.field(), (rule.value)(rules));
+        let now = value.map(|it| it.to_string()).unwrap_or_default();
+        if let Unit::Count(_) = rule.unit {
+            let hint = draft.clash(&name, &now, &now);
+            let field = FormField {
+                name: &name,
+                label: rule.label(locale),
+                kind: "number",
+                value: draft.value(&name, &now),
+                hint,
+                required: false,
+            };
+            return html! { (field.show(ctx, sent.map(|(_, problem)| problem))) (draft.shown(&name, [now.as_str()])) };
+        }
+        let off = rule.off.map(|id| (String::new(), locale.t(id)));
+        let also = value
+            .into_iter()
+            .chain(draft.value(&name, &now).parse().ok());
+        draft.choice(
+            &name,
+            &rule.label(locale),
+            off.into_iter()
+                .chain(rule.options(locale, slot_minutes, also)),
+            &now,
+        )
+    };
+    let books_running = rules.book_running_slot.0 == Some(true);
+    let zones = whole
+        .halls
+        .iter()
+        .flat_map(|(hall, _)| hall.zones.iter().map(move |zone| (hall, zone)));
+    html! {
+        fieldset #rules { legend { h3 { (locale.t("space-rules")) } }
+            (meaning(locale, rules, slot_minutes))
+            label.check { input type="checkbox" name=(RUNNING_SLOT) value="yes" checked[draft.ticked(RUNNING_SLOT, "yes", books_running)]; span { (locale.t("rule-book-running-slot")) } }
+            (draft.shown(RUNNING_SLOT, books_running.then_some("yes")))
+            p.hint { (locale.t("space-rules-hint")) }
+            div.columns { @for rule in &RULES { (field(rule)) } }
+            @if zones.clone().next().is_some() {
+                h3.zones-title { (locale.t("zone-rules")) }
+                p.links { @for (hall, zone) in zones {
+                    a href={ "/admin/spaces/" (details.slug) "/halls/" (hall.id) "/zones/" (zone.id) } { (zone.name) ", " (hall.name) }
+                } }
+            }
+        }
+    }
+}
+
+pub(super) fn of_space(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
+    const OPENS: &str = "rules/check_in/opens_minutes_before";
+    const RELEASE: &str = "rules/check_in/release_minutes_after";
+    // Clearing the release time turns check-in off. If there never was one, the other field would be lost.
+    let is_blank = |name: &str| form.optional(name).is_none();
+    if !is_blank(OPENS) && is_blank(RELEASE) && is_blank(&first(RELEASE)) {
+        let why = "check-in needs a release time too";
+        wrong.push(FieldError::new(&format!("/{OPENS}"), "needs_release", why));
+    }
+    let mut notice = |name| number(form, name, 0..=MAX_NOTICE_MINUTES, wrong).unwrap_or_default();
+    let minimum_notice_minutes = notice("rules/minimum_notice_minutes");
+    let cancel_notice_minutes = notice("rules/cancel_notice_minutes");
+    let mut limit = |name, range| number(form, name, range, wrong);
+    let opens = limit(OPENS, 0..=MAX_CHECK_IN_MINUTES);
+    RulesBody {
+        minimum_notice_minutes,
+        // An empty field means no limit. Zero would keep everyone from booking the next day.
+        days_ahead: limit("rules/days_ahead", 0..=MAX_DAYS_AHEAD).unwrap_or(MAX_DAYS_AHEAD),
+        longest_slots: limit("rules/longest_slots", 1..=u16::MAX),
+        open_bookings_per_user: limit("rules/open_bookings_per_user", 0..=u16::MAX),
+        hours_per_week: limit("rules/hours_per_week", 0..=u16::MAX),
+        guests_per_member: limit("rules/guests_per_member", 0..=MAX_GUESTS_PER_MEMBER)
+            .unwrap_or_default(),
+        shortest_slots: limit("rules/shortest_slots", 1..=u16::MAX),
+        buffer_minutes: limit("rules/buffer_minutes", 0..=MAX_BUFFER_MINUTES).unwrap_or_default(),
+        cancel_notice_minutes,
+        book_running_slot: Some(form.optional(RUNNING_SLOT).is_some()),
+        check_in: limit(RELEASE, 1..=MAX_CHECK_IN_MINUTES).map(|release_minutes_after| {
+            CheckInBody {
+                opens_minutes_before: opens.unwrap_or(OPENS_MINUTES),
+                release_minutes_after,
+            }
+        }),
+    }
+}

@@ -1,0 +1,234 @@
+//! A zone's own booking rules. Each is that of the space until it is set here.
+
+use axum::extract::{Path, RawQuery};
+use maud::html;
+use mesto_api::problem::Problem;
+use mesto_booking::{
+    format::Added,
+    spaces::layout::{CheckIn, MAX_NOTICE_MINUTES, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, ZoneRules},
+};
+use mesto_service::{Failure, FieldError};
+
+use super::rules::{OPENS_MINUTES, RULES, RUNNING_SLOT, meaning};
+use crate::{
+    PageResult,
+    admin::{
+        context::AdminContext,
+        editor::forms::draft_of,
+        editor_tools::slot_options,
+        form_problem,
+        inputs::{Draft, error_summary, number, require_valid},
+        layout::{Section, page, success_banner},
+    },
+    shared::{
+        calls::{read, write},
+        form::Form,
+        layout::redirect,
+    },
+};
+
+/// The value of a field that lifts the space's limit. A blank one keeps the space's.
+const OFF: &str = "off";
+
+type Names = (String, String, String);
+
+/// A zone's own value of the rule with this name: `None` if it has none, and `Some(None)` if it lifts the limit.
+fn own_value(own: &ZoneRules, name: &str) -> Option<Option<u32>> {
+    let wide = |value: Option<u16>| value.map(u32::from);
+    match name {
+        "days_ahead" => wide(own.days_ahead).map(Some),
+        "shortest_slots" => own.shortest_slots.map(wide),
+        "longest_slots" => own.longest_slots.map(wide),
+        "minimum_notice_minutes" => own.minimum_notice_minutes.map(Some),
+        "cancel_notice_minutes" => own.cancel_notice_minutes.map(Some),
+        "buffer_minutes" => wide(own.buffer_minutes).map(Some),
+        "open_bookings_per_user" => own.open_bookings_per_user.map(wide),
+        "hours_per_week" => own.hours_per_week.map(wide),
+        "guests_per_member" => wide(own.guests_per_member.0).map(Some),
+        "check_in/release_minutes_after" => own
+            .check_in
+            .map(|it| wide(it.map(|it| it.release_minutes_after))),
+        _ => own
+            .check_in
+            .flatten()
+            .map(|it| Some(it.opens_minutes_before.into())),
+    }
+}
+
+pub(crate) async fn show(
+    admin_ctx: AdminContext,
+    Path(names): Path<Names>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    shown(&admin_ctx, &names, query.as_deref(), None).await
+}
+
+async fn shown(
+    admin_ctx: &AdminContext,
+    (space, hall, zone): &Names,
+    query: Option<&str>,
+    sent: Option<(&Form, &Problem)>,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let (service, locale) = (ctx.service(), &ctx.locale);
+    let found = read(|consistency| service.floor(admin, consistency, space, hall)).await?;
+    let floor = &found.indexed.value;
+    let zone = floor
+        .hall
+        .zones
+        .iter()
+        .find(|it| it.id.to_string() == *zone)
+        .ok_or(Failure::NotFound("zone"))?;
+    let space = read(|consistency| service.exported_space(admin, consistency, space))
+        .await?
+        .indexed
+        .value
+        .space
+        .clone();
+    let own = floor.zone_rules.get(&zone.id).cloned().unwrap_or_default();
+    let (usual, here) = (&space.details, space.clone().for_zone(Some(&own)).details);
+    let draft = Draft::new(ctx, sent);
+    let inherited = |word: String| {
+        (
+            String::new(),
+            locale.t_with("zone-as-space", &[("value", word.into())]),
+        )
+    };
+    let yes_or_no = |is_on| locale.t(if is_on { "zone-yes" } else { "zone-no" });
+    let running = [
+        inherited(yes_or_no(usual.rules.book_running_slot.0 == Some(true))),
+        ("yes".to_owned(), yes_or_no(true)),
+        (OFF.to_owned(), yes_or_no(false)),
+    ];
+    let is_running = own
+        .book_running_slot
+        .0
+        .flatten()
+        .map_or("", |is_on| if is_on { "yes" } else { OFF });
+    let slot_minutes = own.own_slot_minutes();
+    let title = format!("{}: {}", locale.t("space-rules"), zone.name);
+    let home = format!("/admin/spaces/{}", usual.slug);
+    let main = html! {
+        (success_banner(ctx, query))
+        div.page-head { h1 { (title) " " small { a href={ (home) "#rules" } { (usual.name) } ", " (floor.hall.name) } } }
+        form.card.stack method="post" action={ (home) "/halls/" (floor.hall.id) "/zones/" (zone.id) } data-send {
+            (ctx.hidden_fields())
+            (draft.version("version", floor.hall.version))
+            (error_summary(ctx, sent.map(|(_, problem)| problem)))
+            (meaning(locale, &here.rules, here.slot_minutes))
+            div.columns {
+                (draft.choice("slot_minutes", &locale.t("editor-zone-slot"), slot_options(locale, slot_minutes), &slot_minutes.map(|it| it.to_string()).unwrap_or_default()))
+                (draft.choice(RUNNING_SLOT, &locale.t("rule-book-running-slot"), running, is_running))
+                @for rule in &RULES {
+                    @let value = own_value(&own, rule.name);
+                    @let as_space = inherited(rule.word(locale, usual.slot_minutes, (rule.value)(&usual.rules)));
+                    @let off = rule.off.filter(|id| *id != "rule-usual").map(|id| (OFF.to_owned(), locale.t(id)));
+                    @let options = [as_space].into_iter().chain(off).chain(rule.options(locale, here.slot_minutes, value.flatten()));
+                    @let now = value.map(|it| it.map_or(OFF.to_owned(), |it| it.to_string())).unwrap_or_default();
+                    (draft.choice(&rule.field(), &rule.label(locale), options, &now))
+                }
+            }
+            button.main { (locale.t("save")) }
+        }
+    };
+    let status = sent.map(|(_, problem)| problem.code().status());
+    Ok(page(ctx, Section::Spaces, title, &main)
+        .at_index(found.indexed.index, found.stale)
+        .status(status.unwrap_or_default())
+        .show(ctx))
+}
+
+/// Sets the rules of a form. The floor plan editor's form has only the slot length, and leaves the others as they are.
+fn apply(form: &Form, rules: &mut ZoneRules, space: Option<CheckIn>) -> Result<(), Failure> {
+    let mut wrong: Vec<FieldError> = Vec::new();
+    rules.slot_minutes = Added(Some(number(
+        form,
+        "slot_minutes",
+        MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES,
+        &mut wrong,
+    )));
+    if form.all(RUNNING_SLOT).is_empty() {
+        return require_valid(wrong);
+    }
+    rules.book_running_slot = Added(Some(form.optional(RUNNING_SLOT).map(|it| it != OFF)));
+    let mut notice = |name| number(form, name, 0..=MAX_NOTICE_MINUTES, &mut wrong);
+    rules.minimum_notice_minutes = notice("rules/minimum_notice_minutes");
+    rules.cancel_notice_minutes = notice("rules/cancel_notice_minutes");
+    let mut limit = |name: &str| match format!("rules/{name}") {
+        field if form.text(&field) == OFF => Some(None),
+        field => number(form, &field, 0..=u16::MAX, &mut wrong).map(Some),
+    };
+    rules.days_ahead = limit("days_ahead").flatten();
+    rules.buffer_minutes = limit("buffer_minutes").flatten();
+    rules.guests_per_member = Added(limit("guests_per_member").flatten());
+    rules.shortest_slots = limit("shortest_slots");
+    rules.longest_slots = limit("longest_slots");
+    rules.open_bookings_per_user = limit("open_bookings_per_user");
+    rules.hours_per_week = limit("hours_per_week");
+    // A zone has both times of a check-in or neither, so one that is left blank is copied from the space.
+    let opens = limit("check_in/opens_minutes_before").flatten();
+    let release = limit("check_in/release_minutes_after")
+        .or(opens.and(space).map(|it| Some(it.release_minutes_after)));
+    let opens_minutes_before = opens
+        .or(space.map(|it| it.opens_minutes_before))
+        .unwrap_or(OPENS_MINUTES);
+    rules.check_in = release.map(|it| {
+        it.map(|release_minutes_after| CheckIn {
+            opens_minutes_before,
+            release_minutes_after,
+        })
+    });
+    require_valid(wrong)
+}
+
+pub(crate) async fn save(
+    admin_ctx: AdminContext,
+    Path(names): Path<Names>,
+    form: Form,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let ((space, hall, zone), service) = (&names, ctx.service());
+    let saved = async {
+        let floor = read(|consistency| service.floor(admin, consistency, space, hall))
+            .await?
+            .indexed
+            .value;
+        let whole = read(|consistency| service.exported_space(admin, consistency, space))
+            .await?
+            .indexed
+            .value;
+        let mut draft = draft_of(&floor, Vec::new());
+        let own = draft
+            .hall
+            .zones
+            .iter_mut()
+            .find(|own| own.id.is_some_and(|id| id.to_string() == *zone));
+        apply(
+            &form,
+            &mut own.ok_or(Failure::NotFound("zone"))?.rules,
+            whole.space.details.rules.check_in,
+        )?;
+        let (keyed, at) = (form.write(), (space.as_str(), Some(hall.as_str())));
+        let version = Some(form.text("version").parse().unwrap_or(floor.hall.version));
+        write(|| service.put_floor(admin, &keyed, at, draft.clone(), version))
+            .await
+            .0
+    };
+    match saved.await {
+        Ok(_) => {
+            let page = if form.all(RUNNING_SLOT).is_empty() {
+                form.path().split("/zones/").next()
+            } else {
+                None
+            };
+            Ok(redirect(
+                &format!("{}?done=saved", page.unwrap_or(form.path())),
+                Vec::new(),
+            ))
+        }
+        Err(failure) => {
+            let problem = form_problem(failure, ctx, &form)?;
+            shown(&admin_ctx, &names, None, Some((&form, &problem))).await
+        }
+    }
+}

@@ -1,0 +1,137 @@
+//! The lists of the Today page: who is late, due, here and gone, and the members whom a search finds besides.
+
+use maud::{Markup, html};
+use mesto_service::bookings::{
+    booking_list::Listed,
+    today::{Attendance, Today},
+};
+
+use super::Screen;
+use crate::admin::{
+    bookings::{occupant_name, who},
+    cancel,
+};
+
+/// The most rows of a list that waits for the front desk, and of any other, until it is shown whole.
+const DUE_ROWS: usize = 30;
+const OTHER_ROWS: usize = 10;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::admin) enum Group {
+    Late,
+    Of(Attendance),
+}
+
+/// The lists, in order, each with its id in the page, which is also its message.
+const LISTS: [(Group, &str); 6] = [
+    (Group::Late, "today-late"),
+    (Group::Of(Attendance::Expected), "today-expected"),
+    (Group::Of(Attendance::Held), "today-held"),
+    (Group::Of(Attendance::Arrived), "today-arrived"),
+    (Group::Of(Attendance::NoShow), "today-no-show"),
+    (Group::Of(Attendance::Ended), "today-ended"),
+];
+
+impl Group {
+    /// The group of each booking. Nobody is late on a day on which nobody checks in.
+    pub(in crate::admin) fn of_all(today: &Today) -> impl Iterator<Item = (Self, &Listed)> {
+        let uses_check_in = today
+            .bookings
+            .iter()
+            .any(|it| it.shown.details.booking.checked_in_at.is_some());
+        today.bookings.iter().map(move |listed| {
+            let booking = &listed.shown.details.booking;
+            let is_overdue = booking.interval.starts() < today.now
+                && (uses_check_in || booking.check_in.is_some());
+            match Attendance::of(booking, today.now) {
+                Attendance::Expected if is_overdue => (Self::Late, listed),
+                attendance => (Self::Of(attendance), listed),
+            }
+        })
+    }
+
+    fn is_due(self) -> bool {
+        matches!(
+            self,
+            Self::Late | Self::Of(Attendance::Expected | Attendance::Held)
+        )
+    }
+}
+
+pub(super) fn show(screen: &Screen<'_>) -> Markup {
+    let locale = &screen.ctx.locale;
+    let found = Group::of_all(&screen.today).filter(|(_, it)| it.is_found_by(&screen.search));
+    let found: Vec<_> = found.collect();
+    let lists = LISTS.map(|(group, id)| {
+        let own = found.iter().filter(|(own, _)| *own == group);
+        (
+            group,
+            id,
+            own.map(|(_, listed)| *listed).collect::<Vec<_>>(),
+        )
+    });
+    let lists: Vec<_> = lists.iter().filter(|(.., list)| !list.is_empty()).collect();
+    html! {
+        p.today-counts { @for (group, id, list) in &lists { a.bad[*group == Group::Late] href={ "#" (id) } { b { (list.len()) } " " (locale.t(id)) } } }
+        div.scroll #today-rows data-keep-scroll tabindex="0" role="region" aria-label=(locale.t("admin-bookings")) {
+            @if !screen.today.complete { p.alert { (locale.t("today-incomplete")) } }
+            @if found.is_empty() { p.lead { (locale.t(if screen.params.q.is_empty() { "today-nobody" } else { "today-no-match" })) } }
+            @for (group, id, list) in lists {
+                @let shown = if screen.params.list == *id { list.len() } else if group.is_due() { DUE_ROWS } else { OTHER_ROWS };
+                section id=(id) {
+                    h2 { (locale.t(id)) }
+                    table.dense { tbody { @for listed in list.iter().take(shown) { (row(screen, listed, group.is_due())) } } }
+                    @if list.len() > shown {
+                        p { a href={ (screen.link(|params| params.list = (*id).to_owned())) "#" (id) } { (locale.t_with("today-show-all", &[("count", list.len().into())])) } }
+                    }
+                }
+            }
+            (others(screen))
+        }
+    }
+}
+
+fn row(screen: &Screen<'_>, listed: &Listed, is_due: bool) -> Markup {
+    let (ctx, locale, today) = (screen.ctx, &screen.ctx.locale, &screen.today);
+    let details = &listed.shown.details;
+    let (booking, zone) = (&details.booking, &details.time_zone);
+    let note = match (booking.checked_in_at, booking.hold, booking.check_in) {
+        (Some(at), ..) => Some(("today-arrived-at", at)),
+        (_, Some(hold), _) => Some(("today-held-until", hold.until)),
+        (.., Some(window)) if is_due => Some(("today-check-in-by", window.ends())),
+        _ => None,
+    };
+    let note = note.map(|(id, at)| locale.t_with(id, &[("time", locale.time(at, zone).into())]));
+    html! {
+        tr id=(booking.id) {
+            th scope="row" { (who(ctx, listed)) }
+            td { a href={ "/bookings/" (booking.id) } { (details.desk_label) } }
+            td.when { (locale.span(booking.interval, zone)) @if let Some(note) = note { span.fine { (note) } } }
+            td.do { div.row-do {
+                @if is_due && today.date == today.today {
+                    form method="post" action={ "/admin/bookings/" (booking.id) "/arrival" } data-send {
+                        (ctx.hidden_fields())
+                        button.small.main aria-label={ (locale.t("today-check-in")) ": " (occupant_name(ctx, listed)) } { (locale.t("today-check-in")) }
+                    }
+                }
+                @if booking.interval.starts() > today.now { (cancel::link(ctx, listed, ctx.back())) }
+            } }
+        }
+    }
+}
+
+fn others(screen: &Screen<'_>) -> Markup {
+    let locale = &screen.ctx.locale;
+    html! {
+        @if !screen.others.is_empty() { section #today-others {
+            h2 { (locale.t("today-others")) }
+            table.dense { tbody { @for person in &screen.others {
+                @let email = person.email.as_ref().map(ToString::to_string);
+                tr id=(person.id) {
+                    th scope="row" { a.user-text href={ "/admin/users/" (person.id) } { (person.name) } " " span.fine { (email.as_deref().unwrap_or_default()) } }
+                    td.do { a.button.small href=(screen.book_url(email)) aria-label={ (locale.t("book")) ": " (person.name) } { (locale.t("book")) } }
+                }
+            } } }
+        } }
+    }
+}

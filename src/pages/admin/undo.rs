@@ -1,0 +1,104 @@
+//! The messages after staff have acted on a booking, and the Undo that they offer.
+
+use axum::extract::Path;
+use mesto_service::{
+    Failure,
+    bookings::{booking::ShownBooking, booking_list::Listed},
+};
+
+use super::{bookings::occupant_name, context::StaffContext};
+use crate::{
+    PageError, PageResult,
+    shared::{
+        calls::{read, write},
+        form::Form,
+        notice::Notice,
+    },
+    spaces::booking_id,
+};
+
+/// An action on a booking.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Action {
+    Book,
+    Seat,
+    CheckIn,
+    Cancel,
+}
+
+impl Action {
+    const ALL: [Self; 4] = [Self::Book, Self::Seat, Self::CheckIn, Self::Cancel];
+
+    /// The messages for the action, which also names it in a form, and for its reversal.
+    const fn messages(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Book => ("notice-booked", "notice-cancelled"),
+            Self::Seat => ("notice-seated", "notice-cancelled"),
+            Self::CheckIn => ("notice-checked-in", "notice-check-in-undone"),
+            Self::Cancel => ("notice-cancelled", "notice-restored"),
+        }
+    }
+}
+
+/// Says what happened to whom at which desk, and offers to undo it.
+pub(super) fn notice(
+    staff_ctx: &StaffContext,
+    action: Action,
+    shown: ShownBooking,
+) -> Result<Notice, Failure> {
+    let (id, path) = (
+        action.messages().0,
+        format!("/admin/bookings/{}/undo", shown.details.booking.id),
+    );
+    Ok(message(staff_ctx, id, shown)?.undo(path, [("undo", id.to_owned())]))
+}
+
+fn message(staff_ctx: &StaffContext, id: &str, shown: ShownBooking) -> Result<Notice, Failure> {
+    let StaffContext { ctx, caller, .. } = staff_ctx;
+    let user = ctx
+        .service()
+        .user_of_booking(caller, &shown.details.booking)?;
+    let listed = Listed { shown, user };
+    let details = &listed.shown.details;
+    let with = [
+        ("name", occupant_name(ctx, &listed).into()),
+        ("desk", details.desk_label.to_string().into()),
+        (
+            "when",
+            ctx.interval(details.booking.interval, &details.time_zone)
+                .into(),
+        ),
+    ];
+    Ok(Notice::new(ctx.locale.t_with(id, &with)))
+}
+
+pub(super) async fn submit(
+    staff_ctx: StaffContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
+    let StaffContext { ctx, caller, .. } = &staff_ctx;
+    let (service, id, keyed) = (ctx.service(), booking_id(&id)?, form.write());
+    let action = Action::ALL
+        .into_iter()
+        .find(|it| it.messages().0 == form.text("undo"));
+    let action = action.ok_or(Failure::NotFound("page"))?;
+    let undone = match action {
+        Action::Book | Action::Seat => write(|| service.undo_booking(caller, &keyed, id)).await.0,
+        Action::CheckIn => write(|| service.undo_check_in(caller, &keyed, id)).await.0,
+        Action::Cancel => {
+            let cancelled = read(|consistency| service.booking(caller, consistency, id)).await?;
+            write(|| service.restore_booking(caller, &keyed, &cancelled.indexed.value.details))
+                .await
+                .0
+        }
+    };
+    let undone = undone.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    Ok(
+        message(&staff_ctx, action.messages().1, undone.value)?.back(
+            ctx,
+            "/admin/today",
+            &id.to_string(),
+        ),
+    )
+}

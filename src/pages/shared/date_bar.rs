@@ -1,0 +1,71 @@
+//! The date bar: a date field with the next days one click away.
+//!
+//! It lies inside the form that books, so the date that is shown is the date that is sent, with or without scripts. Its buttons send
+//! that form too, and ask only for the form of another day.
+
+use maud::{Markup, html};
+use mesto_booking::{Instant, spaces::calendar::LocalDate, text::TimeZoneName};
+use mesto_service::spaces::{local_time::LocalTime, schedule::at_clock};
+
+use super::{context::PageContext, dates};
+
+/// The days that have a button: a week from today, and the same weekday once more.
+const DAYS_SHOWN: i32 = 8;
+
+/// The date that a form or a query names.
+pub(crate) fn date_in(value: &dyn Fn(&str) -> String) -> Option<LocalDate> {
+    value("day").parse().or_else(|_| value("date").parse()).ok()
+}
+
+/// Whether a form was sent by one of the bar's buttons, and books nothing.
+pub(crate) fn is_browsing(value: &dyn Fn(&str) -> String) -> bool {
+    !value("day").is_empty() || !value("apply").is_empty()
+}
+
+/// `more` holds further fields that the Apply button applies.
+pub(crate) fn show(
+    ctx: &PageContext,
+    (date, today): (LocalDate, LocalDate),
+    more: &Markup,
+) -> Markup {
+    let locale = &ctx.locale;
+    let days = (0..DAYS_SHOWN).filter_map(|ahead| dates::plus_days(today, ahead));
+    html! {
+        // Enter in a field presses the first button, which must be the one that books.
+        button.vh tabindex="-1" aria-hidden="true" {}
+        div.date-bar {
+            div.day-buttons role="group" aria-label=(locale.t("date")) {
+                @for day in days {
+                    button name="day" value=(day) formnovalidate aria-pressed=(day == date) { (near(ctx, day, today)) }
+                }
+            }
+            label.field { span { (locale.t("date")) } input type="date" name="date" value=(date) min=(today) required; }
+            (more)
+            button name="apply" value="yes" formnovalidate { (locale.t("show")) }
+        }
+    }
+}
+
+/// "Today", "Tomorrow", or a short date.
+pub(crate) fn near(ctx: &PageContext, date: LocalDate, today: LocalDate) -> String {
+    match dates::days_between(today, date) {
+        Some(0) => ctx.locale.t("date-today"),
+        Some(1) => ctx.locale.t("date-tomorrow"),
+        _ => ctx.locale.short_date(date),
+    }
+}
+
+/// Moves `at` by as many days as bring `starts` to `date`, to the same time on the clock.
+pub(crate) fn moved_to(
+    date: LocalDate,
+    zone: &TimeZoneName,
+    starts: Instant,
+    at: Instant,
+) -> Option<Instant> {
+    let days = dates::days_between(dates::local_date(starts, zone), date)?;
+    if days == 0 {
+        return Some(at);
+    }
+    let local = LocalTime::of(at, zone);
+    at_clock(zone, dates::plus_days(local.date, days)?, local.minute)
+}

@@ -1,0 +1,80 @@
+## The menu and the overview
+
+menu = Menü
+menu-daily = Tagesgeschäft
+menu-reports = Berichte
+menu-space = Standort
+menu-system = System
+overview = Übersicht
+overview-occupancy = Heute gebuchte oder feste Plätze
+overview-share = { $share } % · { $taken } von { $all }
+overview-trend = Gebuchte Plätze und Räume pro Tag
+overview-attention = Zu erledigen
+overview-nothing = Zurzeit nichts.
+overview-failed-emails = Einige E-Mails konnten nicht gesendet werden
+overview-failed-webhooks = Ein Webhook schlägt fehl
+overview-without-plan = { $count ->
+        [one] { $count } Person hat
+       *[other] { $count } Personen haben
+    } keinen Tarif und kein Monatslimit
+
+## Today
+
+today-late = Verspätet
+today-assigned = Fester Platz
+today-others = Mitglieder ohne Buchung
+today-show-all = Alle { $count } anzeigen
+walk-in-host = Gastgeber (optional)
+
+## Messages after an action, which the audit log uses too
+
+notice-booked = { $desk } für { $name } gebucht: { $when }
+notice-seated = { $name } sitzt an { $desk }: { $when }
+notice-checked-in = { $name } ist an { $desk } eingecheckt.
+notice-check-in-undone = Check-in von { $name } an { $desk } zurückgenommen.
+notice-cancelled = Buchung von { $desk } für { $name } storniert: { $when }
+notice-restored = Buchung von { $desk } für { $name } wiederhergestellt: { $when }
+notice-assigned = { $desk } ist { $name } fest zugewiesen.
+notice-unassigned = { $desk } ist { $name } nicht mehr zugewiesen.
+notice-bookings-stay = { $count ->
+        [one] { $count } fremde Buchung bleibt
+       *[other] { $count } fremde Buchungen bleiben
+    }: { $list }
+audit-moved = Buchung von { $name } auf { $desk } geändert: { $when }
+audit-no-show = { $name } hat nicht eingecheckt, { $desk } wurde freigegeben.
+audit-imported = Importierte Buchungen: { $value }
+audit-proof = Vollständigkeit des Protokolls prüfen
+
+## Booking rules
+
+rule-no-limit = Unbegrenzt
+rule-none = Keine
+rule-usual = Standard
+rule-no-check-in = Kein Check-in
+means-days-ahead = Mitglieder können bis zu { $count ->
+        [one] { $count } Tag
+       *[other] { $count } Tage
+    } im Voraus buchen.
+means-shortest = Eine Buchung ist mindestens { $time } lang.
+means-longest = Eine Buchung ist höchstens { $time } lang.
+means-notice = Sie muss { $time } vor Beginn erfolgen.
+means-cancel-notice = Sie kann bis { $time } vor Beginn storniert werden.
+means-buffer = Zwischen zwei Mitgliedern bleibt ein Platz { $time } frei.
+means-open-bookings = Ein Mitglied kann { $count ->
+        [one] { $count } anstehende Buchung
+       *[other] { $count } anstehende Buchungen
+    } haben.
+means-weekly-hours = Ein Mitglied kann { $count ->
+        [one] { $count } Stunde
+       *[other] { $count } Stunden
+    } pro Woche buchen.
+means-guests = Ein Mitglied kann für { $count ->
+        [one] { $count } Gast
+       *[other] { $count } Gäste
+    } gleichzeitig buchen.
+means-check-in = Ohne Check-in wird der Platz { $time } nach Beginn freigegeben.
+means-check-in-opens = Der Check-in öffnet { $time } vor Beginn.
+zone-rules = Regeln einer Zone
+zone-as-space = Wie der Standort: { $value }
+zone-yes = Ja
+zone-no = Nein

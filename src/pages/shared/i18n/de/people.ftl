@@ -1,0 +1,102 @@
+## Shared parts: the picker, tables and the message with Undo
+
+picker-placeholder = Name oder E-Mail
+picker-nobody = Niemand gefunden
+field-unknown-person = Unter diesem Namen wurde niemand gefunden. Versuchen Sie die E-Mail-Adresse.
+field-several-people = Mehrere Personen passen. Geben Sie mehr vom Namen oder die E-Mail-Adresse ein.
+field-other-kind = Sie haben die Art geändert. Wählen Sie erneut aus der Liste.
+table-range = { $first }–{ $last } von { $total }
+table-previous = Zurück
+table-next = Weiter
+notice-undo = Rückgängig
+notice-close = Schließen
+day-nothing-free = An diesem Tag ist nichts frei. Wählen Sie einen anderen.
+
+## The directory
+
+phone = Telefon
+import-field-phone = Telefon
+people-find = Mitglied suchen
+people-erased = Gelöschtes Konto
+people-no-password = Noch nicht angemeldet
+people-incomplete = Nur die ersten 100.000 Konten werden durchsucht.
+people-total = { $count } insgesamt
+people-without-plan = { $count } ohne Tarif
+people-suspended = { $count } gesperrt
+people-select-all = Alle auf dieser Seite auswählen
+people-selected = Ausgewählt
+people-cancel-bookings = Auch ihre anstehenden Buchungen stornieren
+people-suspend-selected = Ausgewählte sperren
+people-plan-set = Tarif für { $count ->
+        [one] { $count } Person
+       *[other] { $count } Personen
+    } in „{ $plan }“ geändert.
+people-plans-restored = Früherer Tarif für { $count ->
+        [one] { $count } Person
+       *[other] { $count } Personen
+    } wiederhergestellt.
+people-were-suspended = { $count ->
+        [one] { $count } Person
+       *[other] { $count } Personen
+    } gesperrt.
+people-were-admitted = { $count ->
+        [one] { $count } Person
+       *[other] { $count } Personen
+    } entsperrt.
+people-not-changed = Nicht geändert: { $count }.
+
+## A member's page
+
+person-book = Für diese Person buchen
+person-book-in = In { $space } buchen
+person-no-bookings = Es ist nichts gebucht.
+person-past = Letzte Buchungen
+person-all-bookings = Alle Buchungen
+person-history = Verlauf
+person-all-history = Gesamter Verlauf
+person-this-month = Dieser Monat
+person-booked = { $booked } gebucht
+person-booked-and-left = { $booked } gebucht, { $left } übrig
+person-desk = Fester Arbeitsplatz
+person-note = Interne Notiz
+person-note-hint = Nur das Team sieht sie. Bis zu 500 Zeichen.
+person-email-hint = Eine neue Adresse muss erneut bestätigt werden; die alte wird benachrichtigt.
+person-email-admin = Administratoren ändern ihre Adresse im eigenen Profil.
+person-access = Zugang
+person-suspend-why = Die Person wird überall abgemeldet und kann nicht buchen. Ihre API-Tokens, Wartelisteneinträge und Gästebuchungen enden.
+person-cancel-bookings = Auch { $count ->
+        [one] { $count } anstehende Buchung
+       *[other] { $count } anstehende Buchungen
+    } stornieren
+person-erase-why = Name, E-Mail, Telefon und Notiz werden gelöscht und anstehende Buchungen storniert. Vergangene Buchungen bleiben ohne Namen. Das lässt sich nicht rückgängig machen.
+person-erase-sure = Ja, dieses Konto endgültig löschen
+field-sure-missing-field = Setzen Sie zur Bestätigung das Häkchen.
+person-saved = Angaben von { $name } gespeichert.
+person-email = { $name } hat jetzt die Adresse { $value }.
+person-plan = Tarif von { $name } in „{ $value }“ geändert.
+person-role = Rolle von { $name } in „{ $value }“ geändert.
+person-role-unverified = Rolle von { $name } in „{ $value }“ geändert. Diese Adresse ist nicht bestätigt; jemand anderes könnte sie registriert haben.
+person-suspended = { $name } ist gesperrt. Die eigenen Buchungen bleiben bestehen.
+person-suspended-and-cancelled = { $name } ist gesperrt, die Buchungen sind storniert. „Rückgängig“ stellt nur den Zugang wieder her.
+person-admitted = { $name } ist entsperrt.
+person-erased = Das Konto von { $name } ist gelöscht.
+person-factor-off = Die Zwei-Faktor-Authentifizierung ist aus. { $name } kann sich jetzt nur mit dem Passwort anmelden.
+settings-front-desk = Der Empfang darf alle Mitglieder suchen und ihre Seiten öffnen
+kind-phone-changed = Telefon geändert
+kind-note-changed = Interne Notiz geändert
+kind-check-in-undone = Check-in zurückgenommen
+
+## Invitations, the welcome and a new address
+
+invite-emailed = Die Einladung ist unterwegs an { $email }.
+welcome = Willkommen bei { $brand }
+welcome-by-name = Willkommen bei { $brand }, { $name }
+welcome-why = Legen Sie ein Passwort fest, dann können Sie Ihren ersten Platz buchen.
+welcome-shown = Andere Mitglieder dürfen meinen Namen sehen
+welcome-start = Loslegen
+email-change = E-Mail-Adresse ändern
+email-new = Neue E-Mail-Adresse
+email-new-hint = Wir senden einen Link dorthin. Ihre Adresse ändert sich, sobald Sie ihn bestätigen.
+email-change-sent = Wir haben einen Link an { $email } gesendet. Er ist 24 Stunden gültig.
+email-not-sent = E-Mail ist hier nicht eingerichtet, daher kommt kein Link an. Wenden Sie sich an einen Administrator.
+nav-home = Start

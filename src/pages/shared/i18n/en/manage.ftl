@@ -1,0 +1,80 @@
+## The menu and the overview
+
+menu = Menu
+menu-daily = Daily work
+menu-reports = Reports
+menu-space = The space
+menu-system = System
+overview = Overview
+overview-occupancy = Desks booked or assigned today
+overview-share = { $share }% · { $taken } of { $all }
+overview-trend = Desks and rooms booked each day
+overview-attention = Needs attention
+overview-nothing = Nothing at the moment.
+overview-failed-emails = Some emails could not be sent
+overview-failed-webhooks = A webhook is failing
+overview-without-plan = { $count ->
+        [one] { $count } person has no plan, and no monthly limit
+       *[other] { $count } people have no plan, and no monthly limit
+    }
+
+## Today
+
+today-late = Late
+today-assigned = Assigned
+today-others = Members without a booking
+today-show-all = Show all { $count }
+walk-in-host = Host (optional)
+
+## Messages after an action, which the audit log uses too
+
+notice-booked = { $desk } booked for { $name }: { $when }
+notice-seated = { $name } is seated at { $desk }: { $when }
+notice-checked-in = { $name } checked in at { $desk }.
+notice-check-in-undone = Check-in of { $name } at { $desk } undone.
+notice-cancelled = Booking of { $desk } for { $name } cancelled: { $when }
+notice-restored = Booking of { $desk } for { $name } restored: { $when }
+notice-assigned = { $desk } assigned to { $name }.
+notice-unassigned = { $desk } is no longer assigned to { $name }.
+notice-bookings-stay = { $count ->
+        [one] { $count } booking by somebody else stays
+       *[other] { $count } bookings by others stay
+    }: { $list }
+audit-moved = Booking of { $name } changed to { $desk }: { $when }
+audit-no-show = { $name } did not check in, and { $desk } was released.
+audit-imported = Bookings imported: { $value }
+audit-proof = Verify that the log is complete
+
+## Booking rules
+
+rule-no-limit = No limit
+rule-none = None
+rule-usual = Default
+rule-no-check-in = No check-in
+means-days-ahead = Members can book up to { $count ->
+        [one] { $count } day
+       *[other] { $count } days
+    } ahead.
+means-shortest = A booking is at least { $time } long.
+means-longest = A booking is at most { $time } long.
+means-notice = It must be made { $time } before it starts.
+means-cancel-notice = It can be cancelled until { $time } before it starts.
+means-buffer = A desk stays free for { $time } between two members.
+means-open-bookings = A member can have { $count ->
+        [one] { $count } upcoming booking
+       *[other] { $count } upcoming bookings
+    }.
+means-weekly-hours = A member can book { $count ->
+        [one] { $count } hour
+       *[other] { $count } hours
+    } a week.
+means-guests = A member can book for { $count ->
+        [one] { $count } guest
+       *[other] { $count } guests
+    } at a time.
+means-check-in = Without a check-in, the desk is released { $time } after the start.
+means-check-in-opens = Check-in opens { $time } before the start.
+zone-rules = Rules of a zone
+zone-as-space = As the space: { $value }
+zone-yes = Yes
+zone-no = No

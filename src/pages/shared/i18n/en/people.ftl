@@ -1,0 +1,102 @@
+## Shared parts: the picker, tables and the message with Undo
+
+picker-placeholder = Name or email
+picker-nobody = Nobody found
+field-unknown-person = Nobody was found by this name. Try their email address.
+field-several-people = Several people match. Enter more of the name, or the email address.
+field-other-kind = You changed the type. Choose again from the list.
+table-range = { $first }–{ $last } of { $total }
+table-previous = Previous
+table-next = Next
+notice-undo = Undo
+notice-close = Close
+day-nothing-free = Nothing is available on this day. Choose another one.
+
+## The directory
+
+phone = Phone
+import-field-phone = Phone
+people-find = Find a member
+people-erased = Deleted account
+people-no-password = Not signed in yet
+people-incomplete = Only the first 100,000 accounts are searched.
+people-total = { $count } in all
+people-without-plan = { $count } without a plan
+people-suspended = { $count } suspended
+people-select-all = Select everyone on this page
+people-selected = Selected
+people-cancel-bookings = Also cancel their upcoming bookings
+people-suspend-selected = Suspend the selected
+people-plan-set = Plan changed to “{ $plan }” for { $count ->
+        [one] { $count } person
+       *[other] { $count } people
+    }.
+people-plans-restored = Previous plan restored for { $count ->
+        [one] { $count } person
+       *[other] { $count } people
+    }.
+people-were-suspended = { $count ->
+        [one] { $count } person
+       *[other] { $count } people
+    } suspended.
+people-were-admitted = Access restored for { $count ->
+        [one] { $count } person
+       *[other] { $count } people
+    }.
+people-not-changed = { $count } could not be changed.
+
+## A member's page
+
+person-book = Book for them
+person-book-in = Book in { $space }
+person-no-bookings = Nothing is booked.
+person-past = Recent bookings
+person-all-bookings = All bookings
+person-history = History
+person-all-history = Full history
+person-this-month = This month
+person-booked = { $booked } booked
+person-booked-and-left = { $booked } booked, { $left } left
+person-desk = Assigned desk
+person-note = Staff note
+person-note-hint = Only staff see it. Up to 500 characters.
+person-email-hint = A new address must be verified again, and the old one is told.
+person-email-admin = Administrators change their address in their own profile.
+person-access = Access
+person-suspend-why = They are signed out everywhere and can't book. Their API tokens, waitlist requests and guests' bookings end.
+person-cancel-bookings = Also cancel { $count ->
+        [one] { $count } upcoming booking
+       *[other] { $count } upcoming bookings
+    }
+person-erase-why = Their name, email, phone and note are deleted, and their upcoming bookings cancelled. Past bookings stay without a name. This can't be undone.
+person-erase-sure = Yes, permanently delete this account
+field-sure-missing-field = Tick the box to confirm.
+person-saved = Details of { $name } saved.
+person-email = { $name } now has the address { $value }.
+person-plan = Plan of { $name } changed to “{ $value }”.
+person-role = Role of { $name } changed to “{ $value }”.
+person-role-unverified = Role of { $name } changed to “{ $value }”. This address is not verified, so somebody else may have registered it.
+person-suspended = { $name } is suspended. Their own bookings are kept.
+person-suspended-and-cancelled = { $name } is suspended, and their bookings are cancelled. Undo restores only their access.
+person-admitted = Access restored for { $name }.
+person-erased = The account of { $name } is deleted.
+person-factor-off = Two-factor authentication is off. { $name } can now sign in with just a password.
+settings-front-desk = Let the front desk search all members and open their pages
+kind-phone-changed = Phone changed
+kind-note-changed = Staff note changed
+kind-check-in-undone = Check-in undone
+
+## Invitations, the welcome and a new address
+
+invite-emailed = The invitation is on its way to { $email }.
+welcome = Welcome to { $brand }
+welcome-by-name = Welcome to { $brand }, { $name }
+welcome-why = Choose a password, and you can book your first desk.
+welcome-shown = Let colleagues see my name
+welcome-start = Get started
+email-change = Change email
+email-new = New email
+email-new-hint = We'll send a link there. Your address changes when you confirm it.
+email-change-sent = We've sent a link to { $email }. It expires in 24 hours.
+email-not-sent = Email is not set up here, so no link will arrive. Ask an administrator for help.
+nav-home = Home

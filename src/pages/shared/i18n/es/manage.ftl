@@ -1,0 +1,80 @@
+## The menu and the overview
+
+menu = Menú
+menu-daily = Día a día
+menu-reports = Informes
+menu-space = El espacio
+menu-system = Sistema
+overview = Resumen
+overview-occupancy = Puestos reservados o asignados hoy
+overview-share = { $share } % · { $taken } de { $all }
+overview-trend = Puestos y salas reservados cada día
+overview-attention = Requiere atención
+overview-nothing = Nada por ahora.
+overview-failed-emails = No se han podido enviar algunos correos
+overview-failed-webhooks = Un webhook está fallando
+overview-without-plan = { $count ->
+        [one] { $count } persona no tiene
+       *[other] { $count } personas no tienen
+    } plan ni límite mensual
+
+## Today
+
+today-late = Con retraso
+today-assigned = Asignado
+today-others = Miembros sin reserva
+today-show-all = Mostrar todo ({ $count })
+walk-in-host = Anfitrión (opcional)
+
+## Messages after an action, which the audit log uses too
+
+notice-booked = Reserva de { $desk } para { $name }: { $when }
+notice-seated = { $name } tiene el puesto { $desk }: { $when }
+notice-checked-in = { $name } ha llegado a { $desk }.
+notice-check-in-undone = Llegada de { $name } a { $desk } deshecha.
+notice-cancelled = Reserva de { $desk } para { $name } cancelada: { $when }
+notice-restored = Reserva de { $desk } para { $name } restablecida: { $when }
+notice-assigned = { $desk } asignado a { $name }.
+notice-unassigned = { $desk } ya no está asignado a { $name }.
+notice-bookings-stay = { $count ->
+        [one] Se mantiene { $count } reserva de otra persona
+       *[other] Se mantienen { $count } reservas de otras personas
+    }: { $list }
+audit-moved = Reserva de { $name } cambiada a { $desk }: { $when }
+audit-no-show = { $name } no registró su llegada y se liberó { $desk }.
+audit-imported = Reservas importadas: { $value }
+audit-proof = Verificar que el registro está completo
+
+## Booking rules
+
+rule-no-limit = Sin límite
+rule-none = Ninguno
+rule-usual = Predeterminado
+rule-no-check-in = Sin registro de llegada
+means-days-ahead = Los miembros pueden reservar con hasta { $count ->
+        [one] { $count } día
+       *[other] { $count } días
+    } de antelación.
+means-shortest = Una reserva dura al menos { $time }.
+means-longest = Una reserva dura como máximo { $time }.
+means-notice = Debe hacerse { $time } antes del inicio.
+means-cancel-notice = Puede cancelarse hasta { $time } antes del inicio.
+means-buffer = Un puesto queda libre { $time } entre dos miembros.
+means-open-bookings = Un miembro puede tener { $count ->
+        [one] { $count } reserva próxima
+       *[other] { $count } reservas próximas
+    }.
+means-weekly-hours = Un miembro puede reservar { $count ->
+        [one] { $count } hora
+       *[other] { $count } horas
+    } a la semana.
+means-guests = Un miembro puede reservar para { $count ->
+        [one] { $count } invitado
+       *[other] { $count } invitados
+    } a la vez.
+means-check-in = Sin registro de llegada, el puesto se libera { $time } después del inicio.
+means-check-in-opens = El registro de llegada se abre { $time } antes del inicio.
+zone-rules = Reglas de una zona
+zone-as-space = Como el espacio: { $value }
+zone-yes = Sí
+zone-no = No

@@ -1,0 +1,102 @@
+## Shared parts: the picker, tables and the message with Undo
+
+picker-placeholder = Nombre o correo
+picker-nobody = No se ha encontrado a nadie
+field-unknown-person = No se ha encontrado a nadie con este nombre. Prueba con su correo.
+field-several-people = Coinciden varias personas. Escribe más del nombre, o el correo.
+field-other-kind = Has cambiado el tipo. Vuelve a elegir de la lista.
+table-range = { $first }–{ $last } de { $total }
+table-previous = Anterior
+table-next = Siguiente
+notice-undo = Deshacer
+notice-close = Cerrar
+day-nothing-free = No hay nada disponible este día. Elige otro.
+
+## The directory
+
+phone = Teléfono
+import-field-phone = Teléfono
+people-find = Buscar un miembro
+people-erased = Cuenta eliminada
+people-no-password = Aún sin acceder
+people-incomplete = Solo se busca en las primeras 100.000 cuentas.
+people-total = { $count } en total
+people-without-plan = { $count } sin plan
+people-suspended = Suspendidos: { $count }
+people-select-all = Seleccionar a todos en esta página
+people-selected = Selección
+people-cancel-bookings = Cancelar también sus próximas reservas
+people-suspend-selected = Suspender la selección
+people-plan-set = Plan cambiado a «{ $plan }» para { $count ->
+        [one] { $count } persona
+       *[other] { $count } personas
+    }.
+people-plans-restored = Plan anterior restablecido para { $count ->
+        [one] { $count } persona
+       *[other] { $count } personas
+    }.
+people-were-suspended = Acceso suspendido para { $count ->
+        [one] { $count } persona
+       *[other] { $count } personas
+    }.
+people-were-admitted = Acceso restablecido para { $count ->
+        [one] { $count } persona
+       *[other] { $count } personas
+    }.
+people-not-changed = Sin cambiar: { $count }.
+
+## A member's page
+
+person-book = Reservar para esta persona
+person-book-in = Reservar en { $space }
+person-no-bookings = No hay reservas.
+person-past = Reservas recientes
+person-all-bookings = Todas las reservas
+person-history = Historial
+person-all-history = Historial completo
+person-this-month = Este mes
+person-booked = Reservado: { $booked }
+person-booked-and-left = Reservado: { $booked }, quedan { $left }
+person-desk = Puesto asignado
+person-note = Nota del personal
+person-note-hint = Solo la ve el personal. Hasta 500 caracteres.
+person-email-hint = Una dirección nueva debe verificarse de nuevo, y se avisa a la anterior.
+person-email-admin = Los administradores cambian su dirección en su propio perfil.
+person-access = Acceso
+person-suspend-why = Se cierran todas sus sesiones y no puede reservar. Terminan sus tokens de API, sus listas de espera y las reservas de sus invitados.
+person-cancel-bookings = Cancelar también { $count ->
+        [one] { $count } reserva próxima
+       *[other] { $count } reservas próximas
+    }
+person-erase-why = Se eliminan su nombre, correo, teléfono y nota, y se cancelan sus próximas reservas. Las pasadas quedan sin nombre. No se puede deshacer.
+person-erase-sure = Sí, eliminar esta cuenta definitivamente
+field-sure-missing-field = Marca la casilla para confirmar.
+person-saved = Datos de { $name } guardados.
+person-email = { $name } tiene ahora la dirección { $value }.
+person-plan = Plan de { $name } cambiado a «{ $value }».
+person-role = Rol de { $name } cambiado a «{ $value }».
+person-role-unverified = Rol de { $name } cambiado a «{ $value }». Esta dirección no está verificada, así que pudo registrarla otra persona.
+person-suspended = Acceso de { $name } suspendido. Sus reservas se conservan.
+person-suspended-and-cancelled = Acceso de { $name } suspendido y reservas canceladas. «Deshacer» solo restablece el acceso.
+person-admitted = Acceso de { $name } restablecido.
+person-erased = La cuenta de { $name } se ha eliminado.
+person-factor-off = La autenticación en dos pasos está desactivada. { $name } ya puede entrar solo con la contraseña.
+settings-front-desk = Permitir que recepción busque a todos los miembros y abra sus páginas
+kind-phone-changed = Teléfono cambiado
+kind-note-changed = Nota del personal cambiada
+kind-check-in-undone = Llegada deshecha
+
+## Invitations, the welcome and a new address
+
+invite-emailed = La invitación va de camino a { $email }.
+welcome = Te damos la bienvenida a { $brand }
+welcome-by-name = Te damos la bienvenida a { $brand }, { $name }
+welcome-why = Elige una contraseña y podrás reservar tu primer puesto.
+welcome-shown = Permitir que mis colegas vean mi nombre
+welcome-start = Empezar
+email-change = Cambiar el correo
+email-new = Nuevo correo
+email-new-hint = Enviaremos un enlace allí. Tu dirección cambiará cuando lo confirmes.
+email-change-sent = Hemos enviado un enlace a { $email }. Caduca en 24 horas.
+email-not-sent = El correo no está configurado, así que no llegará ningún enlace. Pide ayuda a un administrador.
+nav-home = Inicio

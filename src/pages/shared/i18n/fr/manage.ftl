@@ -1,0 +1,80 @@
+## The menu and the overview
+
+menu = Menu
+menu-daily = Au quotidien
+menu-reports = Rapports
+menu-space = L’espace
+menu-system = Système
+overview = Vue d’ensemble
+overview-occupancy = Postes réservés ou attribués aujourd’hui
+overview-share = { $share } % · { $taken } sur { $all }
+overview-trend = Postes et salles réservés par jour
+overview-attention = À traiter
+overview-nothing = Rien pour le moment.
+overview-failed-emails = Certains e-mails n’ont pas pu être envoyés
+overview-failed-webhooks = Un webhook échoue
+overview-without-plan = { $count ->
+        [one] { $count } personne n’a
+       *[other] { $count } personnes n’ont
+    } ni formule ni limite mensuelle
+
+## Today
+
+today-late = En retard
+today-assigned = Attribué
+today-others = Membres sans réservation
+today-show-all = Tout afficher ({ $count })
+walk-in-host = Hôte (facultatif)
+
+## Messages after an action, which the audit log uses too
+
+notice-booked = Réservation de { $desk } pour { $name } : { $when }
+notice-seated = { $name } a le poste { $desk } : { $when }
+notice-checked-in = Arrivée de { $name } confirmée à { $desk }.
+notice-check-in-undone = Arrivée de { $name } à { $desk } annulée.
+notice-cancelled = Réservation de { $desk } pour { $name } annulée : { $when }
+notice-restored = Réservation de { $desk } pour { $name } rétablie : { $when }
+notice-assigned = { $desk } attribué à { $name }.
+notice-unassigned = { $desk } n’est plus attribué à { $name }.
+notice-bookings-stay = { $count ->
+        [one] { $count } réservation d’un tiers est conservée
+       *[other] { $count } réservations de tiers sont conservées
+    } : { $list }
+audit-moved = Réservation de { $name } modifiée, { $desk } : { $when }
+audit-no-show = { $name } n’a pas confirmé son arrivée, et { $desk } a été libéré.
+audit-imported = Réservations importées : { $value }
+audit-proof = Vérifier que le journal est complet
+
+## Booking rules
+
+rule-no-limit = Sans limite
+rule-none = Aucun
+rule-usual = Par défaut
+rule-no-check-in = Pas de confirmation d’arrivée
+means-days-ahead = Les membres peuvent réserver jusqu’à { $count ->
+        [one] { $count } jour
+       *[other] { $count } jours
+    } à l’avance.
+means-shortest = Une réservation dure au moins { $time }.
+means-longest = Une réservation dure au plus { $time }.
+means-notice = Elle doit être faite { $time } avant le début.
+means-cancel-notice = Elle peut être annulée jusqu’à { $time } avant le début.
+means-buffer = Un poste reste libre { $time } entre deux membres.
+means-open-bookings = Un membre peut avoir { $count ->
+        [one] { $count } réservation
+       *[other] { $count } réservations
+    } à venir.
+means-weekly-hours = Un membre peut réserver { $count ->
+        [one] { $count } heure
+       *[other] { $count } heures
+    } par semaine.
+means-guests = Un membre peut réserver pour { $count ->
+        [one] { $count } invité
+       *[other] { $count } invités
+    } à la fois.
+means-check-in = Sans confirmation d’arrivée, le poste est libéré { $time } après le début.
+means-check-in-opens = L’arrivée peut être confirmée { $time } avant le début.
+zone-rules = Règles d’une zone
+zone-as-space = Comme l’espace : { $value }
+zone-yes = Oui
+zone-no = Non

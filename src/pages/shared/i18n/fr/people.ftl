@@ -1,0 +1,102 @@
+## Shared parts: the picker, tables and the message with Undo
+
+picker-placeholder = Nom ou e-mail
+picker-nobody = Aucun résultat
+field-unknown-person = Personne n’a été trouvé sous ce nom. Essayez son adresse e-mail.
+field-several-people = Plusieurs personnes correspondent. Précisez le nom, ou saisissez l’adresse e-mail.
+field-other-kind = Vous avez changé de type. Choisissez de nouveau dans la liste.
+table-range = { $first }–{ $last } sur { $total }
+table-previous = Précédent
+table-next = Suivant
+notice-undo = Annuler
+notice-close = Fermer
+day-nothing-free = Rien n’est disponible ce jour-là. Choisissez-en un autre.
+
+## The directory
+
+phone = Téléphone
+import-field-phone = Téléphone
+people-find = Chercher un membre
+people-erased = Compte supprimé
+people-no-password = Jamais connecté
+people-incomplete = Seuls les 100 000 premiers comptes sont parcourus.
+people-total = { $count } au total
+people-without-plan = { $count } sans formule
+people-suspended = Suspendus : { $count }
+people-select-all = Tout sélectionner sur cette page
+people-selected = Sélection
+people-cancel-bookings = Annuler aussi leurs réservations à venir
+people-suspend-selected = Suspendre la sélection
+people-plan-set = Formule changée en « { $plan } » pour { $count ->
+        [one] { $count } personne
+       *[other] { $count } personnes
+    }.
+people-plans-restored = Formule précédente rétablie pour { $count ->
+        [one] { $count } personne
+       *[other] { $count } personnes
+    }.
+people-were-suspended = Accès suspendu pour { $count ->
+        [one] { $count } personne
+       *[other] { $count } personnes
+    }.
+people-were-admitted = Accès rétabli pour { $count ->
+        [one] { $count } personne
+       *[other] { $count } personnes
+    }.
+people-not-changed = Sans changement : { $count }.
+
+## A member's page
+
+person-book = Réserver pour cette personne
+person-book-in = Réserver à { $space }
+person-no-bookings = Aucune réservation.
+person-past = Réservations récentes
+person-all-bookings = Toutes les réservations
+person-history = Historique
+person-all-history = Historique complet
+person-this-month = Ce mois-ci
+person-booked = Réservé : { $booked }
+person-booked-and-left = Réservé : { $booked }, reste { $left }
+person-desk = Poste attribué
+person-note = Note interne
+person-note-hint = Seule l’équipe la voit. 500 caractères au plus.
+person-email-hint = Une nouvelle adresse doit être vérifiée, et l’ancienne est prévenue.
+person-email-admin = Les administrateurs changent leur adresse dans leur propre profil.
+person-access = Accès
+person-suspend-why = La personne est déconnectée partout et ne peut plus réserver. Ses jetons d’API, ses listes d’attente et les réservations de ses invités prennent fin.
+person-cancel-bookings = Annuler aussi { $count ->
+        [one] { $count } réservation à venir
+       *[other] { $count } réservations à venir
+    }
+person-erase-why = Le nom, l’e-mail, le téléphone et la note sont supprimés, et les réservations à venir annulées. Les réservations passées restent sans nom. Cette action est définitive.
+person-erase-sure = Oui, supprimer définitivement ce compte
+field-sure-missing-field = Cochez la case pour confirmer.
+person-saved = Informations de { $name } enregistrées.
+person-email = { $name } a désormais l’adresse { $value }.
+person-plan = Formule de { $name } changée en « { $value } ».
+person-role = Rôle de { $name } changé en « { $value } ».
+person-role-unverified = Rôle de { $name } changé en « { $value } ». Cette adresse n’est pas vérifiée : quelqu’un d’autre a pu l’inscrire.
+person-suspended = Accès de { $name } suspendu. Ses réservations sont conservées.
+person-suspended-and-cancelled = Accès de { $name } suspendu et réservations annulées. « Annuler » ne rétablit que l’accès.
+person-admitted = Accès de { $name } rétabli.
+person-erased = Le compte de { $name } est supprimé.
+person-factor-off = La double authentification est désactivée. { $name } peut se connecter avec son seul mot de passe.
+settings-front-desk = Autoriser l’accueil à chercher tous les membres et à ouvrir leurs pages
+kind-phone-changed = Téléphone modifié
+kind-note-changed = Note interne modifiée
+kind-check-in-undone = Arrivée annulée
+
+## Invitations, the welcome and a new address
+
+invite-emailed = L’invitation est en route vers { $email }.
+welcome = Bienvenue chez { $brand }
+welcome-by-name = Bienvenue chez { $brand }, { $name }
+welcome-why = Choisissez un mot de passe pour réserver votre premier poste.
+welcome-shown = Autoriser mes collègues à voir mon nom
+welcome-start = Commencer
+email-change = Changer d’adresse e-mail
+email-new = Nouvelle adresse e-mail
+email-new-hint = Nous y enverrons un lien. Votre adresse changera quand vous l’aurez confirmé.
+email-change-sent = Nous avons envoyé un lien à { $email }. Il expire dans 24 heures.
+email-not-sent = L’e-mail n’est pas configuré ici : aucun lien n’arrivera. Demandez de l’aide à un administrateur.
+nav-home = Accueil

@@ -1,0 +1,67 @@
+## The menu and the overview
+
+menu = Меню
+menu-daily = Каждый день
+menu-reports = Отчёты
+menu-space = Коворкинг
+menu-system = Система
+overview = Обзор
+overview-occupancy = Занято или закреплено столов сегодня
+overview-share = { $share } % · { $taken } из { $all }
+overview-trend = Забронировано столов и переговорных по дням
+overview-attention = Требует внимания
+overview-nothing = Пока ничего.
+overview-failed-emails = Некоторые письма не удалось отправить
+overview-failed-webhooks = Вебхук не доставляется
+overview-without-plan = Участников без тарифа и месячного лимита: { $count }
+
+## Today
+
+today-late = Опаздывают
+today-assigned = Закреплён
+today-others = Участники без брони
+today-show-all = Показать всех ({ $count })
+walk-in-host = К кому (необязательно)
+
+## Messages after an action, which the audit log uses too
+
+notice-booked = { $name }: бронь { $desk }, { $when }
+notice-seated = { $name }: место { $desk }, { $when }
+notice-checked-in = { $name }: приход отмечен, { $desk }.
+notice-check-in-undone = { $name }: отметка о приходе снята, { $desk }.
+notice-cancelled = { $name }: бронь { $desk } отменена, { $when }
+notice-restored = { $name }: бронь { $desk } возвращена, { $when }
+notice-assigned = { $name }: закреплён стол { $desk }.
+notice-unassigned = { $name }: стол { $desk } больше не закреплён.
+notice-bookings-stay = Чужие брони остаются ({ $count }): { $list }
+audit-moved = { $name }: бронь изменена на { $desk }, { $when }
+audit-no-show = { $name }: нет отметки о приходе, место { $desk } освобождено.
+audit-imported = Импортировано броней: { $value }
+audit-proof = Проверить целостность журнала
+
+## Booking rules
+
+rule-no-limit = Без ограничения
+rule-none = Нет
+rule-usual = По умолчанию
+rule-no-check-in = Без отметки о приходе
+means-days-ahead = Участники бронируют не больше чем на { $count ->
+        [one] { $count } день
+        [few] { $count } дня
+        [many] { $count } дней
+       *[other] { $count } дня
+    } вперёд.
+means-shortest = Бронь длится не меньше { $time }.
+means-longest = Бронь длится не больше { $time }.
+means-notice = Бронировать нужно за { $time } до начала.
+means-cancel-notice = Отменить можно за { $time } до начала.
+means-buffer = Между двумя участниками стол свободен { $time }.
+means-open-bookings = Предстоящих броней у участника: не больше { $count }.
+means-weekly-hours = Часов в неделю у участника: не больше { $count }.
+means-guests = Гостей у участника одновременно: не больше { $count }.
+means-check-in = Без отметки о приходе стол освобождается через { $time } после начала.
+means-check-in-opens = Отметиться можно за { $time } до начала.
+zone-rules = Правила зоны
+zone-as-space = Как в коворкинге: { $value }
+zone-yes = Да
+zone-no = Нет

@@ -1,0 +1,87 @@
+## Shared parts: the picker, tables and the message with Undo
+
+picker-placeholder = Имя или почта
+picker-nobody = Никого не нашлось
+field-unknown-person = По этому имени никого не нашлось. Попробуйте адрес почты.
+field-several-people = Подходит несколько человек. Уточните имя или введите адрес почты.
+field-other-kind = Вы изменили тип. Выберите из списка ещё раз.
+table-range = { $first }–{ $last } из { $total }
+table-previous = Назад
+table-next = Дальше
+notice-undo = Отменить
+notice-close = Закрыть
+day-nothing-free = В этот день свободных мест нет. Выберите другой.
+
+## The directory
+
+phone = Телефон
+import-field-phone = Телефон
+people-find = Найти участника
+people-erased = Удалённый аккаунт
+people-no-password = Без входа
+people-incomplete = Поиск идёт только по первым 100 000 аккаунтов.
+people-total = Всего: { $count }
+people-without-plan = Без тарифа: { $count }
+people-suspended = Доступ закрыт: { $count }
+people-select-all = Выбрать всех на этой странице
+people-selected = Выбрано
+people-cancel-bookings = Также отменить их предстоящие брони
+people-suspend-selected = Закрыть доступ выбранным
+people-plan-set = Тариф изменён на «{ $plan }». Участников: { $count }.
+people-plans-restored = Прежний тариф возвращён. Участников: { $count }.
+people-were-suspended = Доступ закрыт. Участников: { $count }.
+people-were-admitted = Доступ открыт. Участников: { $count }.
+people-not-changed = Не удалось изменить: { $count }.
+
+## A member's page
+
+person-book = Забронировать
+person-book-in = Забронировать: { $space }
+person-no-bookings = Броней нет.
+person-past = Недавние брони
+person-all-bookings = Все брони
+person-history = История
+person-all-history = Вся история
+person-this-month = В этом месяце
+person-booked = Забронировано { $booked }
+person-booked-and-left = Забронировано { $booked }, осталось { $left }
+person-desk = Закреплённый стол
+person-note = Заметка для сотрудников
+person-note-hint = Её видят только сотрудники. До 500 символов.
+person-email-hint = Новый адрес нужно будет подтвердить, а на старый придёт уведомление.
+person-email-admin = Администраторы меняют адрес в своём профиле.
+person-access = Доступ
+person-suspend-why = Все сеансы завершатся, бронировать будет нельзя. API-токены, заявки в листе ожидания и брони гостей будут отменены.
+person-cancel-bookings = Также отменить предстоящие брони ({ $count })
+person-erase-why = Имя, почта, телефон и заметка будут удалены, а предстоящие брони отменены. Прошлые брони останутся без имени. Это нельзя отменить.
+person-erase-sure = Да, удалить этот аккаунт навсегда
+field-sure-missing-field = Поставьте галочку для подтверждения.
+person-saved = { $name }: данные сохранены.
+person-email = { $name }: новый адрес { $value }.
+person-plan = { $name }: тариф изменён на «{ $value }».
+person-role = { $name }: роль изменена на «{ $value }».
+person-role-unverified = { $name }: роль изменена на «{ $value }». Адрес не подтверждён, его мог зарегистрировать кто-то другой.
+person-suspended = { $name }: доступ закрыт. Брони сохранены.
+person-suspended-and-cancelled = { $name }: доступ закрыт, брони отменены. «Отменить» вернёт только доступ.
+person-admitted = { $name }: доступ открыт.
+person-erased = { $name }: аккаунт удалён.
+person-factor-off = Двухфакторная защита отключена. { $name } теперь может войти только с паролем.
+settings-front-desk = Разрешить ресепшену искать всех участников и открывать их страницы
+kind-phone-changed = Телефон изменён
+kind-note-changed = Заметка изменена
+kind-check-in-undone = Отметка о приходе снята
+
+## Invitations, the welcome and a new address
+
+invite-emailed = Приглашение отправлено на { $email }.
+welcome = Добро пожаловать в { $brand }
+welcome-by-name = { $name }, добро пожаловать в { $brand }
+welcome-why = Задайте пароль, и можно бронировать первый стол.
+welcome-shown = Показывать моё имя коллегам
+welcome-start = Начать
+email-change = Изменить почту
+email-new = Новая почта
+email-new-hint = Мы отправим туда ссылку. Адрес изменится после подтверждения.
+email-change-sent = Мы отправили ссылку на { $email }. Она действует 24 часа.
+email-not-sent = Почта здесь не настроена, поэтому ссылка не придёт. Обратитесь к администратору.
+nav-home = Главная

@@ -1,0 +1,107 @@
+//! The message after an action, with its Undo button.
+//!
+//! A handler redirects to the page that held the form. The message travels in a short-lived cookie, and the URL only says which
+//! message is meant. So no name is in a URL, and no link from elsewhere can put an Undo button on a page.
+
+use axum::{
+    body::Body,
+    http::{HeaderMap, Response, Uri},
+};
+use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
+use maud::{Markup, html};
+use mesto_service::entropy::random;
+
+use super::{
+    context::PageContext,
+    layout::{icon, redirect},
+    links,
+};
+
+const COOKIE: &str = "mesto_notice";
+const LIFETIME_S: u64 = 300;
+/// Browsers drop a cookie of more than 4,096 bytes.
+const COOKIE_BYTES_MAX: usize = 3_800;
+
+/// The path and the fields of the form that reverts an action.
+type Undo = (String, Vec<(String, String)>);
+
+#[derive(Debug, Clone)]
+pub(crate) struct Notice {
+    text: String,
+    undo: Option<Undo>,
+}
+
+impl Notice {
+    pub(crate) const fn new(text: String) -> Self {
+        Self { text, undo: None }
+    }
+
+    /// Adds the Undo button, which posts these fields to `path`.
+    pub(crate) fn undo<'a>(
+        mut self,
+        path: String,
+        fields: impl IntoIterator<Item = (&'a str, String)>,
+    ) -> Self {
+        let fields = fields
+            .into_iter()
+            .map(|(name, value)| (name.to_owned(), value));
+        self.undo = Some((path, fields.collect()));
+        self
+    }
+
+    /// Redirects to the page that held the form, or to `otherwise` if the form named none. Without scripts, the browser scrolls to
+    /// the element with the id `anchor`.
+    pub(crate) fn back(self, ctx: &PageContext, otherwise: &str, anchor: &str) -> Response<Body> {
+        let page = Some(ctx.back()).filter(|page| *page != "/");
+        self.at(ctx, page.unwrap_or(otherwise), anchor)
+    }
+
+    /// As [`Self::back`], to this page.
+    pub(crate) fn at(self, ctx: &PageContext, page: &str, anchor: &str) -> Response<Body> {
+        let id = BASE64_URL_SAFE_NO_PAD.encode(random::<6>(ctx.service().entropy()));
+        let encode = |undo: Option<&Undo>| {
+            let json = serde_json::json!([id, reader(ctx), self.text, undo]);
+            BASE64_URL_SAFE_NO_PAD.encode(json.to_string())
+        };
+        let whole = Some(encode(self.undo.as_ref())).filter(|it| it.len() <= COOKIE_BYTES_MAX);
+        let cookie = ctx.cookie(COOKIE, &whole.unwrap_or_else(|| encode(None)), LIFETIME_S);
+        let mut to = links::replacing(page, "done", Some(&id));
+        if !anchor.is_empty() {
+            to = format!("{to}#{anchor}");
+        }
+        redirect(&to, vec![cookie])
+    }
+
+    /// The message that a request's URL names, if it was made for this visitor.
+    pub(super) fn of_request(ctx: &PageContext, headers: &HeaderMap, uri: &Uri) -> Option<Self> {
+        let wanted = links::parameter(uri.query()?, "done")?;
+        let json = BASE64_URL_SAFE_NO_PAD.decode(ctx.sent_cookie(headers, COOKIE)?);
+        let (id, user, text, undo): (String, String, String, Option<Undo>) =
+            serde_json::from_slice(&json.ok()?).ok()?;
+        let undo = undo.filter(|(path, _)| links::own(path).is_some());
+        (id == wanted && user == reader(ctx)).then_some(Self { text, undo })
+    }
+
+    pub(super) fn show(&self, ctx: &PageContext) -> Markup {
+        let locale = &ctx.locale;
+        html! {
+            div.banner.done.toast role="status" {
+                strong.user-text { (self.text) }
+                @if let Some((path, fields)) = &self.undo {
+                    form method="post" action=(path) data-send {
+                        (ctx.hidden_fields())
+                        @for (name, value) in fields { input type="hidden" name=(name) value=(value); }
+                        button.small { (locale.t("notice-undo")) }
+                    }
+                }
+                a.close href=(links::replacing(ctx.back(), "done", None)) aria-label=(locale.t("notice-close")) { (icon("cross")) }
+            }
+        }
+    }
+}
+
+fn reader(ctx: &PageContext) -> String {
+    ctx.caller()
+        .map(|caller| caller.user.to_string())
+        .unwrap_or_default()
+}

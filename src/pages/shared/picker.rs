@@ -1,0 +1,137 @@
+//! The people picker: a text field that suggests people while one types.
+//!
+//! Without scripts it is a plain field, and [`resolve`] reads what was typed: an address, or enough of a name to tell one person.
+//! The service decides who can be found.
+
+use axum::{Json, extract::RawQuery, http::header, response::IntoResponse};
+use maud::{Markup, html};
+use mesto_api::problem::Problem;
+use mesto_booking::ids::UserId;
+use mesto_service::{
+    Failure,
+    accounts::directory::Suggestion,
+    text::{self, PersonSearch},
+};
+use serde_json::json;
+
+use super::{calls::read, context::PageContext, errors, links};
+use crate::PageResult;
+
+const SUGGESTIONS_MAX: usize = 8;
+
+pub(crate) struct Picker<'a> {
+    /// The name of the field; errors find it under this name.
+    pub(crate) name: &'a str,
+    pub(crate) label: String,
+    pub(crate) value: &'a str,
+    pub(crate) required: bool,
+}
+
+impl Picker<'_> {
+    pub(crate) fn show(&self, ctx: &PageContext, problem: Option<&Problem>) -> Markup {
+        let pointer = format!("/{}", self.name);
+        let wrong =
+            problem.and_then(|it| it.errors().iter().find(|error| error.pointer == pointer));
+        let id = format!("wrong-{}", self.name.replace('/', "-"));
+        html! {
+            div.picker {
+                label.field { span { (self.label) }
+                    (input(ctx, self.name, self.value, self.required, wrong.map(|_| id.as_str())))
+                }
+                @if let Some(error) = wrong { p.wrong id=(id) { (errors::field(&ctx.locale, error)) } }
+            }
+        }
+    }
+}
+
+/// The bare field, for the inside of an element with the class `picker`. `error` is the id of its error's text.
+pub(crate) fn input(
+    ctx: &PageContext,
+    name: &str,
+    value: &str,
+    required: bool,
+    error: Option<&str>,
+) -> Markup {
+    html! {
+        input type="text" name=(name) value=(value) required[required] maxlength=(PersonSearch::MAX_CHARS)
+            placeholder=(ctx.locale.t("picker-placeholder")) autocomplete="off" autocapitalize="none" spellcheck="false"
+            data-picker=(ctx.locale.t("picker-nobody")) aria-invalid=[error.map(|_| "true")] aria-describedby=[error];
+    }
+}
+
+/// A picker's value in a query. In an address, a space is a plus that was not escaped.
+pub(crate) fn in_query(value: &str) -> String {
+    let value = value.trim();
+    if value.contains('@') {
+        mesto_api::extract::address_in_query(value)
+    } else {
+        value.to_owned()
+    }
+}
+
+async fn find(ctx: &PageContext, typed: &str) -> Result<Vec<Suggestion>, Failure> {
+    let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
+    let typed: String = typed.chars().take(PersonSearch::MAX_CHARS).collect();
+    let search = PersonSearch::new(&typed);
+    let found = read(|consistency| {
+        ctx.service()
+            .suggest_people(caller, consistency, &search, SUGGESTIONS_MAX)
+    });
+    Ok(found.await?.indexed.value)
+}
+
+/// The suggestions for the script. Staff send back an address, and members a name, or an id if several people have that name.
+pub(crate) async fn suggestions(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
+    ctx.member()?;
+    let typed = links::parameter(&query.unwrap_or_default(), "q").unwrap_or_default();
+    let people = find(&ctx, &typed).await?;
+    let show = |person: &Suggestion| {
+        let namesakes = text::named(&person.name, people.iter().map(|it| (it.name.as_str(), ())));
+        let email = person.email.as_ref().map(ToString::to_string);
+        let by_name = || {
+            if namesakes.len() > 1 {
+                person.id.to_string()
+            } else {
+                person.name.clone()
+            }
+        };
+        json!({ "id": person.id.to_string(), "name": person.name, "email": email, "value": email.clone().unwrap_or_else(by_name) })
+    };
+    let body: Vec<_> = people.iter().map(show).collect();
+    Ok(([(header::CACHE_CONTROL, "no-store")], Json(body)).into_response())
+}
+
+/// Turns what was typed into the picker `name` into an address. An address, an id that the picker does not offer, and a blank are
+/// returned as they are. The result is for the service, and is not to be shown: the visitor may know only the name.
+pub(crate) async fn resolve(ctx: &PageContext, name: &str, typed: &str) -> Result<String, Failure> {
+    let (caller, typed) = (ctx.caller().ok_or(Failure::Unauthenticated)?, typed.trim());
+    if typed.contains(['@', '＠']) || text::clean(typed).is_empty() {
+        return Ok(typed.to_owned());
+    }
+    let id = match typed.parse::<UserId>() {
+        // To staff an id means the account, whoever has its address.
+        Ok(_) if ctx.staff().is_ok() => return Ok(typed.to_owned()),
+        Ok(id) => id,
+        Err(_) => {
+            let people = find(ctx, typed).await?;
+            let equal = text::named(typed, people.iter().map(|it| (it.name.as_str(), it)));
+            let refuse = |code, why| Failure::field(&format!("/{name}"), code, why);
+            match (&equal[..], &people[..]) {
+                ([person], _) => person.id,
+                (_, [person]) => person.id,
+                (_, []) => return Err(refuse("unknown_person", "nobody has this name")),
+                _ => return Err(refuse("several_people", "several people have this name")),
+            }
+        }
+    };
+    let address = ctx.service().address_of_suggested(caller, id)?;
+    Ok(address.map_or_else(|| typed.to_owned(), String::from))
+}
+
+/// As [`resolve`], for a filter: a name that tells nobody is returned as it is, and matches nothing.
+pub(crate) async fn resolve_filter(ctx: &PageContext, typed: &str) -> Result<String, Failure> {
+    match resolve(ctx, "", typed).await {
+        Err(Failure::Fields(_)) => Ok(typed.to_owned()),
+        resolved => resolved,
+    }
+}

@@ -1,0 +1,81 @@
+//! "Any free desk": one tap books a desk for the time and the filters that the page shows.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_booking::spaces::layout::{DeskKind, Space};
+use mesto_service::{Failure, bookings::booking::NewBooking, entropy::random};
+
+use super::{DeskState, find};
+use crate::{
+    PageError, PageResult,
+    bookings::{conflict_page, done},
+    shared::{calls::write, context::PageContext, form::Form, links, notice::Notice},
+};
+
+/// `query` says which time is meant. Without it, the query of the page that holds the button does.
+pub(crate) fn button(ctx: &PageContext, space: &Space, query: Option<&str>) -> Markup {
+    html! {
+        @if ctx.caller().is_some() {
+            form.any-desk method="post" action={ "/spaces/" (space.details.slug) "/any-desk" } data-send {
+                (ctx.hidden_fields())
+                @if let Some(query) = query { input type="hidden" name="query" value=(query); }
+                button.small.main { (ctx.locale.t("any-desk")) }
+            }
+        }
+    }
+}
+
+pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let page = form
+        .optional("query")
+        .unwrap_or_else(|| ctx.back().to_owned());
+    let found = find(
+        &ctx,
+        &space,
+        page.split_once('?').map_or("", |(_, query)| query),
+    )
+    .await?;
+    let view = found.view(&ctx);
+    let desks = view.day.desks.iter().filter(|(desk, cells)| {
+        desk.kind() == DeskKind::Desk
+            && view.fits(desk)
+            && view.state(desk, cells) == DeskState::Free
+    });
+    // The member's own desk comes first, then the hall on the page. Chance keeps apart two who tap at the same moment.
+    let (hall, salt) = (
+        view.hall().map(|hall| hall.id),
+        random::<32>(ctx.service().entropy()),
+    );
+    let chance = |number: u64| *blake3::keyed_hash(&salt, &number.to_be_bytes()).as_bytes();
+    let best = desks.min_by_key(|(desk, _)| {
+        (
+            desk.owner() != Some(caller.user),
+            Some(desk.hall) != hall,
+            chance(desk.id.number()),
+        )
+    });
+    let Some((desk, time)) = best.and_then(|(desk, _)| Some((desk.id, view.chosen_for(desk)?)))
+    else {
+        return Ok(Notice::new(ctx.locale.t("any-desk-none")).back(&ctx, &view.path(), ""));
+    };
+    let wanted = NewBooking {
+        user: None,
+        desk,
+        starts_at: time.from,
+        ends_at: Some(time.to),
+    };
+    let keyed = form.write();
+    match write(|| ctx.service().book(&caller, &keyed, wanted)).await {
+        (Ok(booked), waited) => Ok(done(booked.value.details.booking.id, "booked", waited)),
+        (Err(failure @ Failure::Refused(_)), _) => {
+            let wanted = (
+                desk.to_string(),
+                links::instant(time.from),
+                links::instant(time.to),
+            );
+            conflict_page(&ctx, &form.to("/bookings"), failure, &wanted, None).await
+        }
+        (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),
+    }
+}
