@@ -196,6 +196,12 @@ struct DemoArgs {
     /// Succeed without doing anything if the cluster has other accounts or spaces
     #[arg(long, conflicts_with = "force")]
     if_unused: bool,
+    /// Also add a second space of a real size: 300 members, 200 desks, rooms, a year of bookings and a busy today
+    #[arg(long)]
+    large: bool,
+    /// With --large: multiply its members and desks
+    #[arg(long, value_name = "N", requires = "large", default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=10))]
+    scale: u8,
     #[command(flatten)]
     cluster: ClusterArgs,
 }
@@ -269,7 +275,11 @@ async fn demo(args: &DemoArgs) -> anyhow::Result<ExitCode> {
         output::print_error(&refusal);
         return Ok(ExitCode::SUCCESS);
     }
-    for line in crate::cli::demo::fill(&client).await? {
+    let mut lines = crate::cli::demo::fill(&client).await?;
+    if args.large {
+        lines.extend(crate::cli::demo::large::fill(&client, args.scale.into()).await?);
+    }
+    for line in lines {
         say(&line);
     }
     Ok(ExitCode::SUCCESS)

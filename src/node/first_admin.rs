@@ -6,9 +6,10 @@ use std::io::Write as _;
 use std::sync::Arc;
 use std::time::Duration;
 
-use mesto_booking::{Fingerprint, query::UserFilter};
+use mesto_booking::Fingerprint;
 use mesto_service::{
-    Admin, Consistency, Context, Failure, Service, Write,
+    Admin, Consistency, Context, Failure, Service, Staff, Write,
+    accounts::directory::UserSearch,
     accounts::invites::{NewInvite, RequestedRole},
 };
 
@@ -42,8 +43,14 @@ pub(super) async fn print_link(service: Arc<Service>, site: String) {
 }
 
 async fn invite(service: &Service) -> Result<Option<String>, Failure> {
-    let (operator, everybody) = (Admin::Operator, UserFilter::default());
-    let users = service.users(&operator, Consistency::Linearizable, &everybody, None, 1);
+    let (operator, everybody) = (Admin::Operator, UserSearch::default());
+    let users = service.users(
+        &Staff::Operator,
+        Consistency::Linearizable,
+        &everybody,
+        None,
+        1,
+    );
     if !users.await?.value.items.is_empty() {
         return Ok(None);
     }
@@ -54,6 +61,7 @@ async fn invite(service: &Service) -> Result<Option<String>, Failure> {
         fingerprint: Fingerprint::of(&[b"first administrator"]),
     };
     let wanted = NewInvite {
+        send_email: false,
         email: None,
         role: RequestedRole::Admin,
         days: 1,

@@ -6,6 +6,10 @@
 //! The passwords are public. `mesto demo` is the only way to these accounts; no node creates them
 //! by itself, and the command refuses a cluster that is in use.
 
+mod bookings;
+pub mod large;
+mod members;
+
 use serde_json::{Map, Value, json};
 
 use super::{Client, ClientError, Method, role_path};
@@ -26,9 +30,12 @@ const ROW_STEP: u32 = 150;
 
 /// Names an account or a space that is not the example's, if the cluster has one.
 pub async fn other_data(client: &Client) -> Result<Option<String>, ClientError> {
-    // The example has two accounts and one space, so the first page of each list decides.
+    // The example comes first in a cluster that it has filled, so the first page of each list decides.
     let users = first_page(client, "/api/v1/admin/users").await?;
-    let is_other = |user: &&Value| user["email"] != ADMIN.0 && user["email"] != MEMBER.0;
+    let is_other = |user: &&Value| {
+        let email = user["email"].as_str().unwrap_or_default();
+        email != ADMIN.0 && email != MEMBER.0 && !email.ends_with(members::DOMAIN)
+    };
     if let Some(user) = users.iter().find(is_other) {
         return Ok(Some(match user["email"].as_str() {
             Some(email) => format!("the account {email}"),
@@ -36,7 +43,11 @@ pub async fn other_data(client: &Client) -> Result<Option<String>, ClientError> 
         }));
     }
     let spaces = first_page(client, "/api/v1/admin/spaces").await?;
-    let is_other = |space: &&Value| space["slug"] != SPACE || space["name"] != SPACE_NAME;
+    let is_other = |space: &&Value| {
+        [(SPACE, SPACE_NAME), (large::SPACE, large::NAME)]
+            .iter()
+            .all(|(slug, name)| space["slug"] != *slug || space["name"] != *name)
+    };
     let other = spaces.iter().find(is_other);
     Ok(other.map(|space| format!("the space {}", space["name"])))
 }
@@ -98,11 +109,7 @@ async fn add_memberships(client: &Client, space: &Value) -> Result<Vec<String>, 
     ];
 
     // Only she can agree to be shown. Her password may have been changed since an earlier run.
-    let anonymous = client.clone().without_token();
-    let body = json!({ "email": ADMIN.0, "password": ADMIN.1 });
-    let session = anonymous.send(Method::POST, "/api/v1/sessions", Some(&body));
-    if let Some(token) = session.await?.body["access_token"].as_str() {
-        let admin = anonymous.with_token(token);
+    if let Some(admin) = large::sign_in(client, ADMIN).await? {
         let body = json!({ "show_on_plan": true });
         admin
             .expect(Method::PATCH, "/api/v1/me", Some(&body))

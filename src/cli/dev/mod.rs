@@ -40,6 +40,9 @@ pub(super) struct DevArgs {
     /// The port of the first node of a new cluster; the others take the next ones, and peer ports begin 100 higher [default: 8101]
     #[arg(long, value_name = "P", value_parser = value_parser!(u16).range(1..))]
     port: Option<u16>,
+    /// Also add a second example space of a real size, with 300 members and a year of bookings
+    #[arg(long)]
+    large: bool,
 }
 
 pub(super) async fn run(args: &DevArgs) -> anyhow::Result<ExitCode> {
@@ -48,7 +51,7 @@ pub(super) async fn run(args: &DevArgs) -> anyhow::Result<ExitCode> {
     let mut nodes = Nodes::start(&directory)?;
     let ended = tokio::select! {
         _ = stop_requested => Ok(()),
-        ended = Box::pin(serve(&directory, &mut nodes)) => ended,
+        ended = Box::pin(serve(&directory, &mut nodes, args.large)) => ended,
     };
     let second_request = stop_signal()?;
     tokio::select! {
@@ -64,13 +67,13 @@ pub(super) async fn run(args: &DevArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-async fn serve(directory: &Directory, nodes: &mut Nodes<'_>) -> anyhow::Result<()> {
+async fn serve(directory: &Directory, nodes: &mut Nodes<'_>, large: bool) -> anyhow::Result<()> {
     let config = &directory.config;
     let addresses = config.nodes.iter().map(|node| node.http.clone());
     let client = Client::new(addresses.collect(), START_TIMEOUT)?;
     let client = client.with_token(config.operator_token()?.expose());
     let has_example = tokio::select! {
-        prepared = Box::pin(prepare(&client)) => prepared?,
+        prepared = Box::pin(prepare(&client, large)) => prepared?,
         error = nodes.first_exit() => return Err(error),
     };
     greet(directory, nodes, has_example)?;
@@ -81,7 +84,7 @@ async fn serve(directory: &Directory, nodes: &mut Nodes<'_>) -> anyhow::Result<(
 }
 
 /// Brings the running nodes to a cluster that serves. Returns whether that has the example accounts.
-async fn prepare(client: &Client) -> anyhow::Result<bool> {
+async fn prepare(client: &Client, large: bool) -> anyhow::Result<bool> {
     cluster::bootstrap(client, START_TIMEOUT, true).await?;
     cluster::await_probe(client, "/readyz", START_TIMEOUT).await?;
     // The directory may be from an older build.
@@ -90,6 +93,9 @@ async fn prepare(client: &Client) -> anyhow::Result<bool> {
         .await?;
     if demo::other_data(client).await?.is_none() {
         demo::fill(client).await?;
+        if large {
+            demo::large::fill(client, 1).await?;
+        }
     }
     Ok(demo::exists(client, demo::ADMIN.0).await?)
 }

@@ -1,0 +1,61 @@
+//! The members of the large example. Their names are made up by combining common ones.
+
+/// The end of every member's address. The domain is reserved for examples, so no email can reach anybody.
+pub(super) const DOMAIN: &str = "@foundry.example";
+/// The plans with their hours a month, from the commonest down.
+pub(super) const PLANS: [(&str, Option<u16>); 3] = [
+    ("Flex 40", Some(40)),
+    ("Flex 100", Some(100)),
+    ("Unlimited", None),
+];
+
+const FIRST: &str = "Anna Ben Chloé David Elena Farid Grace Hiro Inês Jonas Kate Luca Maya Noah Olga Priya Quinn Raúl Sara Tom Uma Victor Wei Yara Zoë \
+    Amir Bea Carl Dana Emil Fatima Greta Hugo Ida Jamal Kira Leo";
+const LAST: &str = "Adams Brown Chen Dubois Evans Fischer García Haddad Ivanova Jensen Kim Lopez Müller Novak O'Neil Patel Rossi Sato Tanaka Weber \
+    Yilmaz Zhang Andersen Berg Costa Diaz Eriksson Ferrari Gupta Horvat Ito Jansen Kowalski Laurent Martin Nguyen Okafor Petrov Reyes Silva \
+    Schmidt Torres Varga Wagner Young Ahmed Bauer Cohen Duarte Edwards Fontaine Gomez Hansen Iqbal Jovanovic Klein Larsen Moreau Nielsen Olsen \
+    Park Richter Santos Smith Thomas Vogel Wilson Wong Becker Clarke Dimitrov Engel Flores Green Hoffmann Ibrahim Jones Khan Lee Meyer Murphy \
+    Nowak Ortiz";
+
+pub(super) struct Member {
+    pub(super) name: String,
+    pub(super) email: String,
+    pub(super) phone: String,
+    pub(super) plan: &'static str,
+}
+
+/// `count` members with different addresses. The lengths of the lists have no common factor, so a name repeats only after thousands.
+pub(super) fn members(count: usize) -> Vec<Member> {
+    let names = FIRST
+        .split_whitespace()
+        .cycle()
+        .zip(LAST.split_whitespace().cycle());
+    let distinct = FIRST.split_whitespace().count() * LAST.split_whitespace().count();
+    let member = |(number, (first, last)): (usize, (&str, &str))| {
+        let local =
+            mesto_service::text::suggest_slug(&format!("{first} {}", last.replace('\'', "")));
+        let suffix = if number < distinct {
+            String::new()
+        } else {
+            (number / distinct).to_string()
+        };
+        Member {
+            name: format!("{first} {last}"),
+            email: format!("{}{suffix}{DOMAIN}", local.replace('-', ".")),
+            // Numbers of this range are reserved for fiction.
+            phone: format!("+44 7700 900{:03}", number % 1_000),
+            plan: match number % 20 {
+                0..=3 => PLANS[2].0,
+                4..=9 => PLANS[1].0,
+                10..=18 => PLANS[0].0,
+                _ => "",
+            },
+        }
+    };
+    names.take(count).enumerate().map(member).collect()
+}
+
+pub(super) fn csv(members: &[Member]) -> String {
+    let row = |it: &Member| format!("{},{},{},{}\n", it.email, it.name, it.plan, it.phone);
+    "email,name,plan,phone\n".to_owned() + &members.iter().map(row).collect::<String>()
+}
