@@ -1,7 +1,7 @@
 // Takes the pictures of docs/pictures from the example space. scripts/pictures runs it.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
-import { ADMIN, MEMBER, api, clean, day, person, plan, prepare, signIn, somebody, token, travel } from "./lib.mjs";
+import { ADMIN, MEMBER, api, clean, cluster, day, person, plan, prepare, signIn, somebody, token, travel } from "./lib.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -88,6 +88,17 @@ const { error } = await travel("pictures", async () => {
   await signIn(phone);
   await pickDesk(phone);
   await save(phone, "phone");
+
+  await cluster("up", "--large");
+  for (const [language, suffix] of [["en", ""], ["ru", ".ru"]]) {
+    const admin = await person({ language });
+    await admin.setViewportSize({ width: 1366, height: 800 });
+    await signIn(admin, ADMIN);
+    for (const [name, path] of [["today", "/admin/today?space=foundry"], ["people", "/admin/users"]]) {
+      await admin.goto(path);
+      await save(admin, name + suffix);
+    }
+  }
 });
 if (error) console.error(error);
 process.exit(error ? 1 : 0);

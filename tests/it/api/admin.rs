@@ -132,7 +132,7 @@ async fn role_and_suspension_change_in_one_step_under_if_match() {
         (json!({}), "", "empty"),
         (json!({"role": "king"}), "/role", "unknown_value"),
         (json!({"status": "erased"}), "/status", "unknown_value"),
-        (json!({"email": "x@example.com"}), "/email", "unknown_field"),
+        (json!({"mail": "x@example.com"}), "/mail", "unknown_field"),
     ] {
         let bad = app.send(change(&body)).await;
         bad.is_problem(422, "invalid_fields");
@@ -727,9 +727,13 @@ async fn only_administrators_and_operators_get_in() {
             let uri = path
                 .replace("{slug}", "nevsky")
                 .replace("{space}", "nevsky");
-            let uri = uri
-                .replace("{user}", "anna@example.com")
-                .replace("{hall}", "Main");
+            // Erasing Anna would end the session that the other rows need.
+            let user = if method == "DELETE" && uri.ends_with("{user}") {
+                "nobody@example.com"
+            } else {
+                "anna@example.com"
+            };
+            let uri = uri.replace("{user}", user).replace("{hall}", "Main");
             let uri = uri.replace("{id}", "dsk_0000000000000");
             let call = || other(&method, &uri).body(b"{}");
             let stranger = app.send(call()).await;

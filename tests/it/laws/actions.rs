@@ -3,7 +3,8 @@
 use futures_util::future::LocalBoxFuture;
 
 use super::{
-    Checked, administration, bookings, changes, emails, files, offers, rights, totals, world::World,
+    Checked, administration, bookings, changes, emails, files, front_desk, offers, rights, totals,
+    world::World,
 };
 
 type Action = for<'a> fn(&'a mut World) -> LocalBoxFuture<'a, Checked>;
@@ -25,8 +26,8 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     4 bookings::set_title,
     10 bookings::check_in,
     12 bookings::scan_code,
-    12 bookings::join_waitlist,
-    8 bookings::answer_waitlist,
+    16 bookings::join_waitlist,
+    14 bookings::answer_waitlist,
     6 bookings::release_or_take_back,
     8 bookings::import_booking,
     20 bookings::let_time_pass,
@@ -36,6 +37,8 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     14 changes::cancel,
     5 changes::leave_early,
     5 changes::undo,
+    6 front_desk::seat_and_undo,
+    3 front_desk::change_address,
     8 emails::read_mail,
     2 files::export_and_import,
     3 totals::recount,

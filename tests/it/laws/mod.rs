@@ -13,6 +13,7 @@ mod coverage;
 mod emails;
 mod features;
 mod files;
+mod front_desk;
 mod offers;
 mod rights;
 mod totals;

@@ -267,7 +267,11 @@ async fn two_editors_do_not_overwrite_each_other_and_are_told_in_their_words() {
 async fn a_space_is_made_and_changed_and_mistakes_are_named() {
     let app = Fixture::with_space().await;
     let mut root = admin(&app).await;
-    let form = root.open("/admin/spaces").await.form("/admin/spaces");
+    let form = root
+        .open("/admin/spaces")
+        .await
+        .form("/admin/spaces")
+        .fill("days", "mon");
     let bad = form
         .clone()
         .fill("name", "Moika")
@@ -315,25 +319,11 @@ async fn users_are_suspended_and_reactivated() {
     let app = Fixture::with_space().await;
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let mut root = admin(&app).await;
-    let list = root.open("/admin/users?email=anna").await;
-    let start = list.links("/").len();
-    assert!(start > 0 && list.text.contains("anna@example.com"));
-    let forms: Vec<Form> = list
-        .text
-        .split("action=\"/admin/users/")
-        .skip(1)
-        .filter_map(|rest| rest.split('"').next())
-        .flat_map(|id| list.forms(&format!("/admin/users/{id}")))
-        .collect();
-    let bar = forms.iter().find(|form| form.value("status") == "disabled");
-    let bar = bar.expect("a form that bars");
+    let list = root.open("/admin/users?q=anna").await;
+    let path = list.links("/admin/users/usr_").remove(0);
+    let bar = &root.open(&path).await.form_with(&path, "status");
     let suspended = root.submit(bar).await;
-    assert!(
-        root.follow(&suspended)
-            .await
-            .text
-            .contains("User suspended and signed out")
-    );
+    assert!(root.follow(&suspended).await.text.contains("is suspended"));
     let response = anna.open("/bookings").await;
     assert_eq!(response.status, StatusCode::SEE_OTHER, "{}", response.text);
     let again = root.submit(&bar.clone().fill("status", "active")).await;
@@ -342,8 +332,9 @@ async fn users_are_suspended_and_reactivated() {
         StatusCode::PRECONDITION_FAILED,
         "the version has changed"
     );
-    let mine = root.open("/admin/users?email=root").await;
-    assert!(mine.text.contains("This is you") && !mine.text.contains("action=\"/admin/users/usr"));
+    let mine = root.open("/admin/users?q=root").await;
+    let mine = root.open(&mine.links("/admin/users/usr_")[0]).await;
+    assert!(!mine.text.contains("id=\"access\""), "{}", mine.text);
 }
 
 #[tokio::test]
@@ -366,7 +357,7 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_bulk_cancels_a_day() {
             .expect("an option");
         value.split('"').next().expect("its value").to_owned()
     };
-    let form = page.forms(path).remove(1);
+    let form = page.form(path);
     let form = form
         .fill("desk", &option("desk", 0))
         .fill("starts_at", &option("starts_at", 1))
@@ -407,7 +398,7 @@ async fn a_front_desk_books_for_somebody_cancels_one_and_bulk_cancels_a_day() {
         root.follow(&cancelled)
             .await
             .text
-            .contains("Booking cancelled.")
+            .contains("for anna@example.com cancelled")
     );
 
     let again = root
@@ -449,7 +440,10 @@ async fn staff_who_cancel_for_a_member_are_offered_no_alternative() {
     let question = staff.open(&path).await.links(&action).remove(0);
     let cancel = staff.open(&question).await.form(&action);
     let cancelled = staff.submit(&cancel).await;
-    let undo = staff.follow(&cancelled).await.form(&format!("{path}/undo"));
+    let undo = staff
+        .follow(&cancelled)
+        .await
+        .form(&format!("/admin{path}/undo"));
     let taken = app.book(&boris, &desks[0], "10:00", "12:00").await;
     assert_eq!(taken.status, StatusCode::CREATED, "{taken:?}");
     let late = staff.submit(&undo).await;
@@ -551,10 +545,9 @@ async fn a_front_desk_has_the_bookings_and_blocks_of_its_space_and_nothing_else(
     let action = link.split('?').next().expect("a path");
     let form = desk.open(&link).await.form(action);
     let gone = desk.submit(&form).await;
-    assert!(
-        gone.header("location").ends_with("done=cancelled"),
-        "{gone:?}"
-    );
+    assert!(gone.header("location").contains("order=newest"), "{gone:?}");
+    let list = desk.follow(&gone).await;
+    assert!(list.text.contains("for anna@example.com cancelled"));
     let blocks = desk.open("/admin/spaces/nevsky/blocks").await;
     let form = blocks.form("/admin/spaces/nevsky/blocks");
     let form = form

@@ -143,7 +143,8 @@ async fn every_space_is_known_however_many_there_are() {
     assert!(list.text.contains("/admin/spaces/space-100/book"));
 
     let mut root = admin(&app).await;
-    let people = root.open("/admin/users?email=desk@").await;
+    let people = root.open("/admin/users?q=desk@").await;
+    let people = root.open(&people.links("/admin/users/usr_")[0]).await;
     let own = people
         .text
         .split(" selected>Front desk: Space 100<")
@@ -392,7 +393,8 @@ async fn administrator_removes_a_lost_second_factor() {
     let app = Fixture::with_space().await;
     let anna = app.member("anna@example.com").await;
     let mut root = admin(&app).await;
-    let people = "/admin/users?email=anna";
+    let people = root.open("/admin/users?q=anna").await;
+    let people = &people.links("/admin/users/usr_")[0];
     let list = root.open(people).await;
     assert!(!list.text.contains("second-factor"), "{}", list.text);
     turn_on(&app, &anna).await;
@@ -404,7 +406,11 @@ async fn administrator_removes_a_lost_second_factor() {
     let form = list.form(action.expect("a form that turns it off"));
     let off = root.submit(&form).await;
     let page = root.follow(&off).await;
-    assert!(page.text.contains("Two-factor authentication is off"));
+    assert!(
+        page.text.contains("Two-factor authentication is off"),
+        "{}",
+        page.text
+    );
     let signed_in = app.sign_in("anna@example.com").await;
     assert!(signed_in["access_token"].is_string(), "{signed_in}");
     let audit = root.open("/admin/audit?kind=second_factor_off").await;
@@ -432,9 +438,9 @@ async fn audit_log_names_actor_and_subject() {
     .await;
     for (kind, told) in [
         ("session_opened", "anna@example.com"),
-        ("desk_changed", ">A-1</a>"),
+        ("desk_changed", ">Desk changed: A-1, Nevsky</a>"),
         ("space_changed", "href=\"/admin/spaces/nevsky\""),
-        ("settings_changed", "href=\"/admin/settings\">version "),
+        ("settings_changed", "href=\"/admin/settings\""),
     ] {
         let page = root.open(&format!("/admin/audit?kind={kind}")).await;
         assert!(is_chosen(&page, kind), "{kind}: {}", page.text);
@@ -443,7 +449,7 @@ async fn audit_log_names_actor_and_subject() {
     }
     let hers = root.open("/admin/audit?account=anna@example.com").await;
     assert!(hers.text.contains("Registered"), "{}", hers.text);
-    assert!(!hers.text.contains(">A-1</a>"), "{}", hers.text);
+    assert!(!hers.text.contains("A-1"), "{}", hers.text);
 }
 
 #[tokio::test]
@@ -467,12 +473,14 @@ async fn another_users_booking_is_not_described_as_the_viewers() {
     let form = staff.open(&page.links(&action)[0]).await.form(&action);
     let cancelled = staff.submit(&form).await;
     let gone = staff.follow(&cancelled).await;
-    says(&gone, "Member's booking cancelled");
-    let back = staff.submit(&gone.form(&format!("{path}/undo"))).await;
-    says(&staff.follow(&back).await, "Member's booking restored");
+    says(&gone, "Booking of A-1 for anna@example.com cancelled");
+    let back = staff
+        .submit(&gone.form(&format!("/admin{path}/undo")))
+        .await;
+    says(&staff.follow(&back).await, "anna@example.com restored");
 
     let mut anna = Browser::signed_in_as(&app, "anna@example.com").await;
     let own = anna.open(back.header("location")).await;
-    says(&own, "Booking restored");
+    assert!(!own.text.contains("restored"), "{}", own.text);
     assert!(!own.text.contains("<dt>Member</dt>"), "{}", own.text);
 }

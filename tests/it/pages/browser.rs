@@ -133,6 +133,13 @@ impl Response {
         forms.remove(0)
     }
 
+    /// The form to `action` that has this field.
+    pub(crate) fn form_with(&self, action: &str, field: &str) -> Form {
+        let mut forms = self.forms(action).into_iter();
+        let form = forms.find(|form| form.fields.iter().any(|(name, _)| name == field));
+        form.unwrap_or_else(|| panic!("no form to {action} has {field}: {}", self.text))
+    }
+
     /// The links of a page that begin like this.
     pub(crate) fn links(&self, start: &str) -> Vec<String> {
         let links = self.text.split("href=\"").skip(1);
@@ -153,12 +160,24 @@ pub(crate) fn forms_in(html: &str, action: &str) -> Vec<Form> {
     });
     ours.map(|form| {
         let form = form.split("</form>").next().unwrap_or("");
+        let inputs = form.split("<input").skip(1).filter_map(field);
         Form {
             action: action.to_owned(),
-            fields: form.split("<input").skip(1).filter_map(field).collect(),
+            fields: inputs
+                .chain(form.split("<select").skip(1).filter_map(selected))
+                .collect(),
         }
     })
     .collect()
+}
+
+/// The name of a `select` and the value of its option that is marked as selected.
+fn selected(select: &str) -> Option<(String, String)> {
+    let (name, _) = field(select)?;
+    let options = select.split("</select>").next()?.split("<option value=\"");
+    let mut options = options.filter_map(|option| option.split_once('"'));
+    let (value, _) = options.find(|(_, rest)| rest.starts_with(" selected"))?;
+    Some((name, value.replace("&amp;", "&")))
 }
 
 fn field(tag: &str) -> Option<(String, String)> {

@@ -21,8 +21,7 @@ async fn a_member_books_cancels_and_restores_a_guests_desk() {
     let form = anna
         .open(&format!("{GUEST}?date={TOMORROW}"))
         .await
-        .forms(GUEST)
-        .remove(1);
+        .form(GUEST);
     let form = form
         .fill("desk", &desks[0])
         .fill("guest/name", "<i>Gleb</i>");

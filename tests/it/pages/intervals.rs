@@ -1,5 +1,6 @@
 //! Tests of the pages with overnight and multi-day bookings.
 
+use super::waitlist_groups_series::first_suggestion;
 use axum::http::StatusCode;
 use serde_json::{Value, json};
 
@@ -169,8 +170,9 @@ async fn groups_series_and_waitlists_take_several_days() {
     let together = format!("/spaces/always/together?{WEEK_QUERY}&seats=1");
     let found = browser.open(&together).await;
     says(&found, WEEK_SHOWN);
-    let links = found.links("/spaces/always/together?starts_at");
-    let seats = browser.open(&links[0]).await;
+    let seats = browser
+        .open(&first_suggestion(&found, "/spaces/always/together"))
+        .await;
     says(&seats, WEEK_SHOWN);
     says(&seats, "end_day=4");
     let booked = browser.submit(&seats.form("/groups")).await;
@@ -208,7 +210,7 @@ async fn the_front_desk_books_several_days() {
     let end = "2026-03-13T16:00:00Z";
     let option = format!("value=\"{end}\">Fri, 13\u{a0}Mar, 17:00<");
     says(&page, &option);
-    let form = page.forms(path).remove(1);
+    let form = page.form(path);
     let form = form.fill("user", "anna@example.com");
     let form = form.fill("desk", &desk).fill("ends_at", end);
     let form = form.fill("starts_at", "2026-03-09T08:00:00Z");

@@ -4,7 +4,7 @@ use axum::http::StatusCode;
 use serde_json::json;
 
 use super::{admin::admin, browser::Browser};
-use crate::api::fixture::{Fixture, OPERATOR, TOMORROW, at, get};
+use crate::api::fixture::{Fixture, OPERATOR, TOMORROW, at, get, patch, post};
 
 const ANNA: &str = "anna@example.com";
 
@@ -30,15 +30,10 @@ async fn an_administrator_gives_a_plan_and_the_member_sees_what_is_left() {
     let user = get(&format!("/api/v1/admin/users/{ANNA}")).token(OPERATOR);
     let user = app.succeeds(user).await;
     let action = format!("/admin/users/{}", user["id"].as_str().expect("an id"));
-    let form = root
-        .open("/admin/users")
-        .await
-        .forms(&action)
-        .pop()
-        .expect("a form");
+    let form = root.open(&action).await.form_with(&action, "plan");
     let plan = plan_page.trim_start_matches("/admin/plans/");
     let given = root.submit(&form.fill("plan", plan)).await;
-    assert_eq!(given.header("location"), "/admin/users?done=saved");
+    assert!(given.header("location").starts_with(&action), "{given:?}");
 
     let (token, desks) = (app.access(ANNA).await, app.desks().await);
     app.book(&token, &desks[0], "10:00", "12:00").await;
@@ -66,7 +61,7 @@ async fn an_administrator_gives_a_plan_and_the_member_sees_what_is_left() {
     assert!(refused.text.contains("This plan still has members"));
     let usage = root.open("/admin/usage").await;
     assert!(usage.text.contains(ANNA) && usage.text.contains("2\u{a0}h"));
-    let file = root.open(&usage.links("/admin/usage.csv")[0]).await.text;
+    let file = root.open("/admin/usage.csv").await.text;
     assert!(file.ends_with(",Flex <5>,0,0,0,0,0,0,120\r\n"), "{file}");
 }
 
@@ -129,6 +124,23 @@ async fn an_owner_releases_a_desk_and_takes_it_back() {
         .await
         .form(&format!("/desks/{desk}/take-back"));
     assert!(offers(&mut boris, "A-1").await);
+    let token = app.access("boris@example.com").await;
+    let his = app.book(&token, &desk, "10:00", "11:00").await;
+    for (is_shown, name) in [(false, "Another member"), (true, "Boris")] {
+        let profile = json!({"display_name": "Boris", "show_on_plan": is_shown});
+        app.succeeds(patch("/api/v1/me").token(&token).json(&profile))
+            .await;
+        let refused = anna
+            .submit(&take_back.clone().fill("key", &name.replace(' ', "-")))
+            .await;
+        let said = format!("{name} has booked your desk: Tomorrow, 10:00");
+        assert!(refused.text.contains(&said), "{}", refused.text);
+    }
+    let cancel = format!(
+        "/api/v1/bookings/{}/cancel",
+        his.body["id"].as_str().expect("an id")
+    );
+    app.succeeds(post(&cancel).token(&token)).await;
     assert_eq!(anna.submit(&take_back).await.status, StatusCode::SEE_OTHER);
     assert!(!offers(&mut boris, "A-1").await);
     assert_eq!(root.submit(&unassign).await.status, StatusCode::SEE_OTHER);

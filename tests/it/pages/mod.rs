@@ -13,6 +13,7 @@ mod mail;
 mod members;
 mod memberships;
 mod names;
+mod people;
 mod plus_in_queries;
 mod privacy;
 mod removal;

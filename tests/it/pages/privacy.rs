@@ -11,8 +11,13 @@ async fn a_space_made_on_the_pages_is_private_and_its_link_leads_through_sign_in
     let app = Fixture::new();
     let mut root = admin(&app).await;
     let form = root.open("/admin/spaces").await.form("/admin/spaces");
-    root.submit(&form.fill("name", "Moika").fill("slug", "moika"))
-        .await;
+    root.submit(
+        &form
+            .fill("name", "Moika")
+            .fill("slug", "moika")
+            .fill("days", "tue"),
+    )
+    .await;
     let space = app.send(get("/api/v1/spaces/moika").token(OPERATOR)).await;
     assert_eq!(space.body["visibility"], "members");
 

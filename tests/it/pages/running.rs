@@ -147,8 +147,8 @@ async fn next_week_is_offered_at_a_desk_that_is_free_on_all_its_days() {
     assert_eq!(bookings(&app).await.len(), 5);
     let friday = json!([
         "A-2",
-        "2026-03-13T08:00:00+03:00",
-        "2026-03-13T22:00:00+03:00"
+        "2026-03-13T09:00:00+03:00",
+        "2026-03-13T17:00:00+03:00"
     ]);
     assert_eq!(newest(&app).await, friday);
 }

@@ -178,12 +178,10 @@ async fn columns_are_assigned_and_another_node_imports_only_what_was_previewed()
     assert!(refused.text.contains("Boris") && !refused.text.contains("Anna"));
 
     let users = root.open("/admin/users").await;
-    assert_eq!(users.text.matches("/invitation\"").count(), 1);
-    let (before, _) = users.text.split_once("/invitation\"").expect("a form");
-    let (_, user) = before.rsplit_once('"').expect("its path");
-    let page = root
-        .submit(&users.form(&format!("{user}/invitation")))
-        .await;
+    let anna = root.open("/admin/users?q=anna").await;
+    let anna = anna.links("/admin/users/usr_").remove(0);
+    let form = root.open(&anna).await.form(&format!("{anna}/invitation"));
+    let page = root.submit(&form).await;
     let link = format!("value=\"http://{HOST}{PASSWORD_RESET_PATH}?token=");
     assert!(page.text.contains(&link), "{page:?}");
 

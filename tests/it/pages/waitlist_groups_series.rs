@@ -118,9 +118,7 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
         "{}",
         page.text
     );
-    let mut links = page.links("/spaces/nevsky/together?").into_iter();
-    let link = links.find(|link| link.contains("desk="));
-    let link = link.expect("a suggestion");
+    let link = first_suggestion(&page, "/spaces/nevsky/together");
     let seats = anna.open(&link).await;
     let two = |second: &str| {
         let mut form = seats.form("/groups");
@@ -137,7 +135,7 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
         "{}",
         nobody.text
     );
-    let malformed = anna.submit(&two("nobody")).await;
+    let malformed = anna.submit(&two("nobody@")).await;
     assert_eq!(malformed.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(
         malformed.text.contains("Enter a valid email address"),
@@ -177,7 +175,7 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
         group.text
     );
     assert!(
-        group.text.contains(" · boris@example.com"),
+        group.text.contains(" · bo…@example.com"),
         "{}",
         group.text
     );
@@ -331,4 +329,14 @@ async fn the_next_booking_is_the_next_however_many_were_made_since() {
     for page in [start, list] {
         assert_eq!(page.links("/bookings/")[0], format!("/bookings/{first}"));
     }
+}
+
+/// Where the button of the first suggestion for a group leads.
+pub(super) fn first_suggestion(page: &crate::api::fixture::Response, path: &str) -> String {
+    let button = page
+        .text
+        .split_once("<button form=\"wanted\" name=\"desk\" value=\"");
+    let desks = button.and_then(|(_, rest)| rest.split('"').next());
+    let form = page.form(path).fill("desk", desks.expect("a suggestion"));
+    format!("{path}?{}", form.body())
 }

@@ -117,7 +117,7 @@ async fn browsers_pass_addresses_on_as_typed() {
     let app = Fixture::with_space().await;
     let (mut root, mut visitor) = (admin(&app).await, Browser::new(&app));
     let mut pages = vec![root.open("/admin/invites").await];
-    pages.push(root.open("/admin/spaces/nevsky/book").await);
+    pages.push(root.open("/profile").await);
     for path in ["/sign-in", "/register", "/password-reset"] {
         pages.push(visitor.open(path).await);
     }

@@ -103,7 +103,21 @@ impl Client {
         for step in steps {
             self.body_of(step.token(&token)).await?;
         }
-        Some(())
+
+        // Only the pages have Undo, so the commands are made here.
+        let visit = json!({"desk": desks[1], "starts_at": instant(next + 1), "guest": {"name": "Other guest"}});
+        let visit = text(
+            &self.body_of(post("bookings", visit).token(&token)).await?,
+            "id",
+        );
+        self.body_of(
+            Request::new("POST", format!("/api/v1/bookings/{visit}/arrival")).token(&token),
+        )
+        .await?;
+        let (since, booking) = (Since, visit.parse().ok()?);
+        self.propose(Command::UndoCheckIn { since, booking })
+            .await?;
+        self.propose(Command::UndoBooking { since, booking }).await
     }
 
     /// Waits for a desk, gives up, waits again across a change of the schedule, and confirms the hold.

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use hmac::{Hmac, KeyInit, Mac};
-use mesto_booking::accounts::token::Purpose;
 use serde_json::{Value, json};
 use sha1::Sha1;
 
@@ -102,7 +101,7 @@ impl Client {
             self.clients.shared.fail("accounts", why);
             return;
         };
-        if mail.purpose != Purpose::PasswordReset {
+        if mail.purpose != mesto_service::mail::EmailKind::PasswordReset {
             return;
         }
         let token = mail.token;

@@ -4,7 +4,6 @@
 //!
 //! Each story ends at its first unacknowledged request, and then returns `None`.
 
-use mesto_booking::accounts::token::Purpose;
 use mesto_booking::ids::MessageId;
 use mesto_booking::{Actor, Command, DedupKey, Envelope, Fingerprint};
 use serde_json::{Value, json};
@@ -99,11 +98,11 @@ impl Client {
     }
 
     async fn verify_an_address(&mut self) -> Option<()> {
-        let (email, token) = self.somebody("honest").await?;
+        let (email, session) = self.somebody("honest").await?;
         let ask = Request::new("POST", "/api/v1/me/email/verification");
-        self.body_of(ask.token(&token)).await?;
+        self.body_of(ask.token(&session)).await?;
         let mail = self.clients.shared.mail_queue.take_newest_to(&email)?;
-        if mail.purpose != Purpose::EmailVerification {
+        if mail.purpose != mesto_service::mail::EmailKind::EmailVerification {
             return None;
         }
         let token = mail.token;
@@ -111,7 +110,27 @@ impl Client {
         let confirm = confirm.body(json!({"token": token.reveal()}));
         self.body_of(confirm.clone()).await?;
         self.expect_refusal(confirm, "token_invalid", "an email that was used")
-            .await
+            .await?;
+        self.change_an_address(&email, &session).await
+    }
+
+    /// The member takes a new address, and staff give the old one back.
+    async fn change_an_address(&mut self, old: &str, session: &str) -> Option<()> {
+        let new = format!("new-{old}");
+        let ask = Request::new("POST", "/api/v1/me/email").body(json!({"email": new}));
+        self.body_of(ask.token(session)).await?;
+        let mail = self.clients.shared.mail_queue.take_newest_to(&new)?;
+        self.switch();
+        let confirm = Request::new("POST", "/api/v1/email-verifications/confirm");
+        self.body_of(confirm.body(json!({"token": mail.token.reveal()})))
+            .await?;
+        let change = Request::new("PATCH", format!("/api/v1/admin/users/{new}"));
+        let details = json!({"email": old, "phone": "+44 7700 900000", "note": "Moved twice"});
+        self.order(change.body(details)).await?;
+        for address in [old, &new] {
+            self.clients.shared.mail_queue.take_newest_to(address);
+        }
+        Some(())
     }
 
     async fn withdraw_an_invitation(&mut self) -> Option<()> {

@@ -1,7 +1,6 @@
 //! Forgotten passwords and verified addresses, over HTTP.
 
 use axum::http::StatusCode;
-use mesto_booking::accounts::token::Purpose;
 use mesto_service::limits::Limits;
 use serde_json::{Value, json};
 
@@ -216,7 +215,10 @@ async fn unverified_user_can_book_only_after_verification() {
             .contains("Ссылка действует сутки"),
         "in the language that is set"
     );
-    assert_eq!(emailed.purpose, Purpose::EmailVerification);
+    assert_eq!(
+        emailed.purpose,
+        mesto_service::mail::EmailKind::EmailVerification
+    );
     let mailed = emailed.token;
     app.send(reset(mailed.reveal()))
         .await

@@ -1,7 +1,9 @@
 //! API tests of accounts: users, sessions, tokens and invitations.
 
 mod account;
+mod addresses;
 pub(crate) mod credentials;
+mod directory;
 mod email_links;
 mod erasure;
 mod former_admins;

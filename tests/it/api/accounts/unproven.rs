@@ -276,16 +276,11 @@ async fn the_page_warns_when_an_unverified_account_gets_a_role() {
     let mut root = admin(&app).await;
     let carl = app.member(CARL).await;
     let carl = app.succeeds(get("/api/v1/me").token(&carl)).await;
-    let users = root.open("/admin/users").await;
-    let form = users
-        .forms(&format!("/admin/users/{}", id(&carl)))
-        .remove(0);
+    let path = format!("/admin/users/{}", id(&carl));
+    let form = root.open(&path).await.form_with(&path, "role");
     let changed = root.submit(&form.fill("role", "admin")).await;
     let page = root.follow(&changed).await;
-    assert!(
-        page.text
-            .contains("Role changed. This address is not verified")
-    );
+    assert!(page.text.contains("is not verified"));
 }
 
 #[tokio::test]

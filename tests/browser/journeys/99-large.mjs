@@ -1,0 +1,169 @@
+// Daily work in a space of a real size, with every click counted. It adds a space to the shared cluster, so it comes last.
+import assert from "node:assert/strict";
+import { ADMIN, MEMBER, api, clean, cluster, kill, leader, looked, person, pictured, report, signIn, token } from "../lib.mjs";
+
+const SCREEN = { width: 1366, height: 800 };
+const PHONE = { width: 390, height: 844 };
+const TODAY = "/admin/today?space=foundry";
+
+async function open(account, { phone = false, ...how } = {}) {
+  const page = await person({ phone, ...how });
+  await page.setViewportSize(phone ? PHONE : SCREEN);
+  await signIn(page, account);
+  return page;
+}
+
+/** Runs steps that click with `click`, and fails if they need more than `most` clicks. */
+async function counted(what, most, steps) {
+  let clicks = 0;
+  await steps((locator) => (clicks++, locator.click()));
+  report(`${what}: ${clicks} clicks`);
+  assert.ok(clicks <= most, `${what} takes ${clicks} clicks`);
+}
+
+async function onFirstScreen(locator) {
+  const box = await locator.boundingBox();
+  return box !== null && box.y >= 0 && box.y + box.height <= SCREEN.height;
+}
+
+async function findMember(page, click, typed, name) {
+  await click(page.locator("#find-member input"));
+  await page.keyboard.type(typed);
+  await click(page.getByRole("option", { name }));
+  await page.getByRole("heading", { level: 1, name }).waitFor();
+}
+
+const toast = (page, text) => page.locator(".toast", { hasText: text });
+
+export const alone = {
+  async "the example is added"() {
+    await cluster("up", "--large");
+    const { halls } = await api("GET", "/spaces/foundry", { token: await token(MEMBER) });
+    assert.equal(halls.flatMap(({ desks }) => desks).length, 205);
+  },
+
+  async "people are found, changed and booked for in a few clicks"() {
+    const page = await open(ADMIN);
+    await page.goto("/admin/settings");
+    await counted("opening a member", 2, (click) => findMember(page, click, "fis", "Farid Fischer"));
+
+    await page.goto("/admin/settings");
+    await counted("booking for a member next Tuesday", 5, async (click) => {
+      await findMember(page, click, "fis", "Farid Fischer");
+      await click(page.getByRole("link", { name: "Book in Nevsky" }));
+      const days = await page.locator("[name=day]").evaluateAll((buttons) => buttons.map(({ value }) => value));
+      const tuesday = days.slice(1).find((date) => new Date(date).getUTCDay() === 2);
+      await click(page.locator(`[name=day][value="${tuesday}"]`));
+      await page.locator(`[name=day][value="${tuesday}"][aria-pressed=true]`).waitFor();
+      await page.selectOption("[name=kind]", "parking");
+      await page.locator("[name=desk] option", { hasText: "P-1" }).waitFor({ state: "attached" });
+      await click(page.locator("main button.main"));
+      await toast(page, "booked for Farid Fischer").waitFor();
+      assert.equal(new URL(page.url()).searchParams.get("date"), tuesday);
+    });
+
+    const without = async () => (await api("GET", "/admin/users?plan=none&limit=100", { token: await token(ADMIN) })).items.length;
+    const before = await without();
+    await counted("changing the plan of 50 members", 6, async (click) => {
+      await click(page.locator(".sections a", { hasText: "People" }));
+      assert.ok(await onFirstScreen(page.locator(".directory tbody tr").nth(14)), "15 members are on the first screen");
+      await click(page.locator("[name=plan]").first());
+      await page.keyboard.press("Escape");
+      await page.selectOption(".filter [name=plan]", { label: "Flex 100" });
+      await page.waitForURL(/plan=/);
+      await click(page.locator("[data-select-all]"));
+      await click(page.getByRole("button", { name: "No plan" }));
+      await toast(page, "for 50 people").waitFor();
+    });
+    assert.equal(await without(), before + 50);
+    await page.getByRole("button", { name: "Undo" }).click();
+    await toast(page, "restored").waitFor();
+    assert.equal(await without(), before);
+    clean(page);
+  },
+
+  async "the front desk works on one screen while the leader dies"() {
+    const first = await leader();
+    const page = await open(ADMIN, { at: (first % 3) + 1 });
+    await page.goto(TODAY);
+    for (const part of ["#walk-in", "#today-rows", ".today .plan", "#today-rooms"]) assert.ok(await onFirstScreen(page.locator(part)), part);
+    await page.fill("[name='guest/name']", "Walter Walk-in");
+    await page.getByRole("button", { name: "Seat guest" }).click();
+    await toast(page, /Walter Walk-in is seated at [GFS]-\d+/).waitFor();
+    assert.ok(await onFirstScreen(page.locator(".toast")));
+
+    const row = page.locator("#today-expected tr").last();
+    const [id, name] = [await row.getAttribute("id"), await row.locator("th a").innerText()];
+    await row.scrollIntoViewIfNeeded();
+    const scrolled = () => page.locator("#today-rows").evaluate(({ scrollTop }) => scrollTop);
+    const place = await scrolled();
+    kill(first);
+    await row.getByRole("button", { name: "Check in" }).click();
+    await toast(page, `${name} checked in`).waitFor();
+    assert.ok(place > 0 && Math.abs((await scrolled()) - place) < 2, "the list keeps its place");
+    await page.getByRole("button", { name: "Undo" }).click();
+    await page.locator(`#today-expected #${id}`).waitFor();
+    await cluster("start", first);
+
+    await page.fill("#today-search [name=q]", "mikhail");
+    await page.locator("#today-others", { hasText: "Mikhail Member" }).waitFor();
+    await page.getByRole("link", { name: "Tomorrow" }).click();
+    await page.getByRole("heading", { level: 1, name: "Tomorrow" }).waitFor();
+  },
+
+  async "a member zooms the plan and books any free desk on a phone"() {
+    const page = await open(MEMBER, { phone: true });
+    await page.goto("/spaces/foundry");
+    const width = async () => (await page.locator("#plan a.desk .top").first().boundingBox()).width;
+    const [before, { x, y, width: wide, height }] = [await width(), await page.locator("#plan").boundingBox()];
+    const session = await page.context().newCDPSession(page);
+    const fingers = (apart) => [-apart, apart].map((aside) => ({ x: x + wide / 2 + aside, y: y + height / 2 }));
+    await session.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: fingers(30) });
+    for (const apart of [50, 70, 90]) await session.send("Input.dispatchTouchEvent", { type: "touchMove", touchPoints: fingers(apart) });
+    await session.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+    assert.ok((await width()) > 2 * before, "two fingers zoom the plan");
+    await page.getByRole("button", { name: "Book any free desk" }).click();
+    await page.waitForURL(/\/bookings\/.*done=booked/);
+    clean(page);
+  },
+
+  async "a hall takes the shape of its picture, and a row of desks is placed by dragging"() {
+    const page = await open(ADMIN);
+    await page.goto("/admin/setup/halls?space=foundry");
+    const png = await page.evaluate(() => Object.assign(document.createElement("canvas"), { width: 2400, height: 1400 }).toDataURL().split(",")[1]);
+    await page.fill("#new-hall [name=name]", "Annex");
+    await page.fill("#new-hall [name=desk_count]", "60");
+    await page.setInputFiles("#new-hall [name=image]", { name: "floor.png", mimeType: "image/png", buffer: Buffer.from(png, "base64") });
+    await page.locator("#new-hall button").click();
+    await page.getByRole("link", { name: /: Annex$/ }).click();
+    await page.locator("#canvas [data-key]").first().waitFor();
+    const [width, height] = [await page.inputValue("#hall-width"), await page.inputValue("#hall-height")];
+    assert.ok(Math.abs(width / height - 2400 / 1400) < 0.01, `${width} by ${height}`);
+
+    await page.click("[data-tool=desk]");
+    const [box, desks] = [await page.locator("#canvas").boundingBox(), page.locator("#canvas [data-key]")];
+    await page.mouse.move(box.x + box.width * 0.1, box.y + 30);
+    await page.mouse.down();
+    await page.mouse.move(box.x + box.width * 0.6, box.y + 35, { steps: 5 });
+    await page.mouse.up();
+    assert.ok((await desks.count()) >= 65, `${await desks.count()} desks`);
+    await page.keyboard.press("Control+z");
+    assert.equal(await desks.count(), 60, "one step undoes the row");
+    clean(page);
+  },
+
+  async "staff pages are accessible and fit both screens"() {
+    const { items } = await api("GET", "/admin/users?q=fischer", { token: await token(ADMIN) });
+    const pages = { overview: "/admin", today: TODAY, people: "/admin/users", member: `/admin/users/${items[0].id}`, book: "/admin/spaces/foundry/book", audit: "/admin/audit" };
+    for (const how of [{ language: "en", phone: false }, { language: "ru", phone: true }]) {
+      const page = await open(ADMIN, how);
+      for (const [name, path] of Object.entries(pages)) {
+        const response = await page.goto(path);
+        assert.ok((await response.body()).length < 200 * 1024, `${name} is too large`);
+        await pictured(page, `large-${name}-${how.language}`, false);
+        await looked(page, how, `large-${name}`);
+      }
+      clean(page);
+    }
+  },
+};
