@@ -127,6 +127,8 @@ gates! {
     has_guests_without_hosts = 8;
     /// Whether accounts have phone numbers.
     has_phone_numbers = 8;
+    /// Whether members and staff can change an address, so that a password reset must end what the former one could do.
+    changes_addresses = 8;
 }
 
 thread_local! {

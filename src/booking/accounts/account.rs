@@ -82,6 +82,8 @@ pub struct DetailsChange {
     pub note: Option<Option<StaffNote>>,
     /// Cancels the upcoming bookings, if the account is suspended after the change.
     pub cancel_bookings: bool,
+    /// With a new address: the old one was somebody else's, so every credential ends.
+    pub revoke_access: bool,
 }
 
 /// A user's privacy settings towards other members. They do not restrict staff.

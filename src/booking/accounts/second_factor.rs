@@ -5,6 +5,7 @@
 
 use crate::{
     data_key::Wrappable,
+    format::Added,
     instant::{Instant, MINUTE_MS},
     secret::{TokenHash, TotpSecret},
 };
@@ -33,6 +34,8 @@ pub struct SecondFactor {
     pub last_step: u64,
     /// The hashes of the recovery codes that were not used yet.
     pub recovery: Vec<TokenHash>,
+    /// Set if the account had a verified address before staff changed it. Whoever holds the new one still needs a code.
+    pub is_owners: Added<8, ()>,
 }
 
 /// A code that the service layer has checked. Apply decides whether it was used before.

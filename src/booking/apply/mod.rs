@@ -347,7 +347,7 @@ impl Entry<'_> {
                 expected_version,
             } => {
                 let details = details.0.unwrap_or_default();
-                self.check_details(user, &details, expected_version)?;
+                self.check_details(user, role, &details, expected_version)?;
                 self.change_user(user, role, disabled, plan.0, expected_version)?;
                 Ok(Outcome::User(self.change_details(user, details)))
             }

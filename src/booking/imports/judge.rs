@@ -9,7 +9,7 @@ use crate::{
         account::{Role, User},
         unproven::is_stranger,
     },
-    authorization::{account_booked_for, check_role, require_admin},
+    authorization::{account_booked_for, check_role, host_booked_for, require_admin},
     bookings::{
         booking::Booking,
         judge::{Candidate, Case, Place, Rule, guests::may_host},
@@ -132,7 +132,12 @@ pub(crate) fn booking(
             return Ok(Change::Nothing);
         }
         // Nothing would erase a title whose user is gone.
-        check_holder(store, (stamp, actor), booking.user, booking.desk)?;
+        check_holder(
+            store,
+            (stamp, actor),
+            (booking.user, booking.is_guest()),
+            booking.desk,
+        )?;
         return Ok(Change::Update(booking));
     }
     match new_row(store, (stamp, actor), schedule, row) {
@@ -150,9 +155,12 @@ pub(crate) fn booking(
 fn check_holder(
     store: &dyn Store,
     (stamp, actor): (Stamp, Actor),
-    user: UserId,
+    (user, is_guest): (UserId, bool),
     desk: DeskId,
 ) -> Result<(), Refusal> {
+    if user == UserId::NOBODY && is_guest {
+        return host_booked_for(store, (actor, stamp.format), Some(user), desk).map(drop);
+    }
     check_proven(
         store,
         stamp,
@@ -205,6 +213,7 @@ fn new_row(
     if has_ended && format::imports_history_of_inactive_desks(stamp.format) && is_out_of_service() {
         rules.retain(|rule| *rule != Rule::DeskActive);
     }
+    check_holder(store, (stamp, actor), (user, row.is_guest()), desk)?;
     let occupant = if row.is_guest() { UserId::NOBODY } else { user };
     let placed = place(
         store,
@@ -213,7 +222,7 @@ fn new_row(
         &row.booking,
         (occupant, &rules),
     )?;
-    if row.is_guest() && !has_ended {
+    if row.is_guest() && !has_ended && user != UserId::NOBODY {
         may_host(store, stamp.now, actor, (user, None), desk)?;
     }
     Ok(placed)
@@ -226,6 +235,7 @@ pub(crate) fn new_booking(
     schedule: (SpaceId, u32),
     row: &ImportRow,
 ) -> Result<(Place, Placement), Refusal> {
+    check_holder(store, by, (row.user, false), row.desk)?;
     place(store, by, schedule, row, (row.user, Rule::OF_IMPORTS))
 }
 
@@ -236,7 +246,6 @@ fn place(
     row: &ImportRow,
     (occupant, rules): (UserId, &[Rule]),
 ) -> Result<(Place, Placement), Refusal> {
-    check_holder(store, (stamp, actor), row.user, row.desk)?;
     let (interval, slots) = (row.interval, row.slots);
     let placement = Placement {
         space,

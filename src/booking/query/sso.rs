@@ -110,10 +110,12 @@ pub fn sso_account(
         }
         let user = active(user)?;
         let is_proven = user.email_verified_at.is_some() || assertion.signed_in_as == Some(user.id);
+        let factor = keys::SECOND_FACTOR.get(store, user.id);
+        let has_owners_factor = factor.is_some_and(|it| it.is_owners.0.is_some());
         return Ok(SsoAccount::SameAddress {
             user,
             email,
-            is_unproven: !is_proven,
+            is_unproven: !is_proven && !has_owners_factor,
         });
     }
     let mut invites = keys::INVITE.list(store, None, MAX_INVITES).into_iter();

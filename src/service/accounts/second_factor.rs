@@ -391,6 +391,7 @@ mod tests {
             confirmed_at: None,
             last_step: 0,
             recovery: vec![recovery_hash("ABCDEFGHABCDEFGH")],
+            is_owners: mesto_booking::format::Added(None),
         }
     }
 

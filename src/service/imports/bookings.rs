@@ -189,6 +189,9 @@ impl Bookings {
     }
 
     fn user(&mut self, service: &Service, row: &file::BookingRow) -> Result<UserId, Unresolved> {
+        if row.email.is_none() && row.name.is_none() && row.guest.is_some() {
+            return Ok(UserId::NOBODY);
+        }
         let name = row.name.as_deref().unwrap_or_default();
         // Some systems list a user without a name by their address.
         let in_name = name.contains('@').then_some((Field::Name, name));

@@ -38,6 +38,10 @@ pub struct UserChangeRequest {
     #[serde(default)]
     #[schema(max_length = 254)]
     pub email: Option<String>,
+    /// With a new `email`, if the old address was somebody else's: ends the account's sessions, password, second factor, API tokens,
+    /// calendar feed and links to identity providers.
+    #[serde(default)]
+    pub revoke_access: Option<bool>,
     /// The phone number; `null` for none.
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 60)]
@@ -56,6 +60,7 @@ impl UserChangeRequest {
         self.role.is_none()
             && self.status.is_none()
             && self.email.is_none()
+            && self.revoke_access != Some(true)
             && texts.iter().all(|it| it.is_none())
     }
 
@@ -70,7 +75,11 @@ impl UserChangeRequest {
             phone: nullable(&mut fields, "/phone", &self.phone),
             note: nullable(&mut fields, "/note", &self.note),
             cancel_bookings: self.cancel_bookings == Some(true),
+            revoke_access: self.revoke_access == Some(true),
         };
+        if details.revoke_access && self.email.is_none() {
+            fields.refuse("/revoke_access", "not_taken", "it goes with a new email");
+        }
         if details.cancel_bookings && self.status.as_deref() != Some("disabled") {
             fields.refuse(
                 "/cancel_bookings",

@@ -17,6 +17,7 @@ impl Entry<'_> {
     pub(in crate::apply) fn check_details(
         &self,
         id: UserId,
+        role: Option<Role>,
         details: &DetailsChange,
         expected_version: Option<u32>,
     ) -> Result<(), Refusal> {
@@ -28,7 +29,8 @@ impl Entry<'_> {
             return Ok(());
         };
         // The holder of the new address can reset the password, and would stay an administrator after losing their own role.
-        if user.role == Role::Admin && self.actor != Actor::Operator {
+        if (user.role == Role::Admin || role == Some(Role::Admin)) && self.actor != Actor::Operator
+        {
             return Err(Refusal::Forbidden);
         }
         self.check_email_is_free(new)
@@ -46,7 +48,14 @@ impl Entry<'_> {
         }
         if let Some(email) = details.email.filter(|it| user.email.as_ref() != Some(it)) {
             self.replace_email(&mut user, email);
-            user.email_verified_at = None;
+            let was_verified = user.email_verified_at.take().is_some();
+            if details.revoke_access {
+                self.revoke_all_access(id);
+            } else if was_verified && let Some(mut factor) = keys::SECOND_FACTOR.get(self.store, id)
+            {
+                factor.is_owners = Added(factor.confirmed_at.map(drop));
+                keys::SECOND_FACTOR.put(self.store, id, &factor);
+            }
         }
         if let Some(phone) = details.phone.filter(|it| *it != user.phone.0) {
             user.phone = Added(phone);
@@ -63,5 +72,19 @@ impl Entry<'_> {
             self.cancel_upcoming(id);
         }
         user
+    }
+
+    /// Leaves the account as an imported one is: its member can be invited.
+    fn revoke_all_access(&mut self, user: UserId) {
+        let factor = keys::SECOND_FACTOR.get(self.store, user);
+        keys::SECOND_FACTOR.delete(self.store, user);
+        if factor.is_some_and(|it| it.confirmed_at.is_some()) {
+            self.note(Identity::SecondFactorOff { user });
+        }
+        self.remove_credentials(user);
+        self.drop_api_tokens_of(user);
+        self.drop_feed(user);
+        self.forget_identities_of(user);
+        keys::INVITED.remove(self.store, user);
     }
 }

@@ -36,8 +36,8 @@ impl Entry<'_> {
         self.check_email_is_free(&email)?;
         let mut user = self.account(id)?;
         self.replace_email(&mut user, email);
-        if user.email_verified_at.is_none() {
-            user.email_verified_at = Some(self.now());
+        // A password reset from the new address revokes what was created before this time.
+        if user.email_verified_at.replace(self.now()).is_none() {
             self.note(Identity::EmailVerified { user: id });
         }
         self.save_user(&mut user);

@@ -81,8 +81,22 @@ impl Entry<'_> {
         self.set_password(user, password_hash);
         self.note(Identity::PasswordReset { user });
         self.revoke_unproven_access(user);
+        if format::changes_addresses(self.stamp.format) {
+            self.unlink_former_addresses(user);
+        }
         self.mark_verified(user);
         Ok(Outcome::Done)
+    }
+
+    /// Ends the sign-ins through providers that know the user by another address, whose holder may be somebody else.
+    fn unlink_former_addresses(&mut self, user: UserId) {
+        let email = keys::USER.get(self.store, user).and_then(|it| it.email);
+        for identity in keys::identity_of_user::all(self.store, user) {
+            if Some(&identity.email) != email.as_ref() {
+                self.forget_identity(user, &identity);
+                self.note(Identity::Unlinked { user });
+            }
+        }
     }
 
     /// Closes all sessions, and revokes the credentials that were created before the address was verified, because another
@@ -99,7 +113,9 @@ impl Entry<'_> {
             }
         }
         let factor = keys::SECOND_FACTOR.get(self.store, user);
-        if proven.is_none() && factor.is_some_and(|factor| factor.confirmed_at.is_some()) {
+        if proven.is_none()
+            && factor.is_some_and(|it| it.confirmed_at.is_some() && it.is_owners.0.is_none())
+        {
             keys::SECOND_FACTOR.delete(self.store, user);
             self.note(Identity::SecondFactorOff { user });
         }

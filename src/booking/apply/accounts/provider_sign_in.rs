@@ -89,7 +89,7 @@ impl Entry<'_> {
 
     /// Removes the account's credentials, so that a person who registered the address without verifying it keeps no access to
     /// the real owner's account.
-    fn remove_credentials(&mut self, user: UserId) {
+    pub(super) fn remove_credentials(&mut self, user: UserId) {
         if keys::CREDENTIAL.get(self.store, user).is_some() {
             keys::CREDENTIAL.delete(self.store, user);
             self.note(Identity::PasswordRemoved { user });

@@ -10,6 +10,7 @@ use crate::{
     apply::Entry,
     command::Actor,
     data_key::Wrappable,
+    format::Added,
     ids::{SessionId, UserId},
     keys,
     reply::{Invalid, Kind, Outcome, Refusal},
@@ -34,6 +35,7 @@ impl Entry<'_> {
             confirmed_at: None,
             last_step: 0,
             recovery: Vec::new(),
+            is_owners: Added(None),
         };
         keys::SECOND_FACTOR.put(self.store, user, &factor);
         Ok(Outcome::SecondFactor { made: factor.made })

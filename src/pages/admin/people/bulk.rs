@@ -128,6 +128,9 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
         ("plan", plan_name(ctx, &form.text("plan"), &plans).into()),
     ];
     let mut text = locale.t_with(id, &with);
+    if undo_status == Some("active") && form.optional("cancel_bookings").is_some() {
+        text = format!("{text} {}", locale.t("people-bookings-cancelled"));
+    }
     if refused > 0 {
         text = format!(
             "{text} {}",

@@ -3,10 +3,13 @@
 use axum::extract::Path;
 use maud::html;
 use mesto_api::accounts::wire::{account::RoleBody, admin::UserChangeRequest};
-use mesto_booking::accounts::account::{Role, User};
+use mesto_booking::{
+    Refusal,
+    accounts::account::{Role, User},
+};
 use mesto_service::{Failure, imports::invitations::INVITATION_DAYS};
 
-use super::{PATH, member, name, path, plan_name, plan_value, role_value};
+use super::{PATH, has_account, member, name, path, plan_name, plan_value, role_value};
 use crate::{
     PageError, PageResult,
     admin::{
@@ -47,6 +50,7 @@ fn request(form: &Form, old: &User) -> UserChangeRequest {
         cancel_bookings: form.optional("cancel_bookings").map(|_| true),
         display_name: changed("display_name", old.display_name.clone().map(String::from)),
         email: changed("email", old.email.clone().map(String::from)).map(Option::unwrap_or_default),
+        revoke_access: form.optional("revoke_access").map(|_| true),
         phone: changed("phone", old.phone.0.clone().map(String::from)),
         note: changed("note", old.note.0.clone().map(String::from)),
     }
@@ -80,6 +84,10 @@ pub(crate) async fn change(
             .await?
             .back(ctx, &path(&new), "")),
         Err(failure) => {
+            let failure = match failure {
+                Failure::Refused(it) if it.refusal == Refusal::EmailTaken => has_account(),
+                other => other,
+            };
             let problem = form_problem(failure, ctx, &form)?;
             member::page_of(&admin_ctx.into(), &user, Some((&form, &problem))).await
         }

@@ -87,7 +87,7 @@ pub(super) async fn page_of(staff_ctx: &StaffContext, user: &str, sent: Sent<'_>
             }
             div {
                 (membership(ctx, member, can_change))
-                @if can_change { (details_form(ctx, user, sent)) } @else { (details(ctx, user)) }
+                @if can_change { (details_form(ctx, member, sent)) } @else { (details(ctx, user)) }
                 @if can_change && user.id != caller.user { (access(ctx, member, &spaces, &upcoming)) }
             }
         }
@@ -221,8 +221,8 @@ fn details(ctx: &PageContext, user: &User) -> Markup {
     }
 }
 
-fn details_form(ctx: &PageContext, user: &User, sent: Sent<'_>) -> Markup {
-    let locale = &ctx.locale;
+fn details_form(ctx: &PageContext, member: &MemberDetails, sent: Sent<'_>) -> Markup {
+    let (locale, user, needs_invitation) = (&ctx.locale, &member.user, member.needs_invitation);
     let sent = sent.filter(|(form, _)| !form.all("display_name").is_empty());
     let draft = Draft::new(ctx, sent);
     let field = |name, label, kind, now: Option<String>, hint: Option<&str>| {
@@ -255,7 +255,9 @@ fn details_form(ctx: &PageContext, user: &User, sent: Sent<'_>) -> Markup {
             }
             @if user.role == Role::Admin {
                 p.user-text { @if let Some(email) = &user.email { (email) } br; span.fine { (locale.t("person-email-admin")) } }
-            } @else { (field("email", "email", "email", user.email.clone().map(String::from), Some(email_hint))) }
+            } @else { (field("email", "email", "email", user.email.clone().map(String::from), Some(email_hint)))
+                @if !needs_invitation { label.check { input type="checkbox" name="revoke_access" value="yes"; span { (locale.t("person-revoke")) } } }
+            }
             (field("note", "person-note", "textarea", user.note.0.clone().map(String::from), Some("person-note-hint")))
             button { (locale.t("save")) }
         }
@@ -304,7 +306,7 @@ fn access(
                 (change_form(ctx, user, &html! {
                     input type="hidden" name="status" value="disabled";
                     @if cancellable > 0 { label.check {
-                        input type="checkbox" name="cancel_bookings" value="yes" checked;
+                        input type="checkbox" name="cancel_bookings" value="yes";
                         span { (locale.t_with("person-cancel-bookings", &[("count", cancellable.into())])) }
                     } }
                     button.small.danger { (locale.t("user-bar")) }

@@ -89,3 +89,8 @@ fn hidden(failure: Failure) -> PageError {
         failure => failure.into(),
     }
 }
+
+/// The error of a field `email` whose address belongs to another account.
+pub(super) fn has_account() -> Failure {
+    Failure::field("/email", "has_account", "an account has this address")
+}

@@ -282,7 +282,7 @@ pub struct DeskRow {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BookingRow {
-    /// This, `name` or both are there.
+    /// This, `name` or both are there, unless the row is for a guest without a host.
     pub email: Option<String>,
     pub name: Option<String>,
     pub desk: String,

@@ -288,7 +288,8 @@ impl Values<'_> {
             (None, None) => (self.contents.options.email.clone(), None),
             given => given,
         };
-        if email.is_none() && name.is_none() {
+        // A walk-in guest may have no host.
+        if email.is_none() && name.is_none() && self.guest()?.is_none() {
             let fields = [Field::Email, Field::Name, Field::LastName];
             return Err(self.problem(&fields, "missing", "the row names no member"));
         }

@@ -3,6 +3,7 @@
 use mesto_service::mail::EmailKind;
 use serde_json::{Value, json};
 
+use super::credentials::turn_on;
 use crate::api::fixture::{Fixture, OPERATOR, PASSWORD, Response, delete, get, patch, post};
 
 const OLD: &str = "anna@example.com";
@@ -180,4 +181,97 @@ async fn an_invitation_is_emailed_only_on_request() {
     app.send(invite(json!({"send_email": true})))
         .await
         .is_problem(422, "invalid_fields");
+}
+
+/// Resets the password through the email to an address.
+async fn reset_from(app: &Fixture, email: &str) {
+    app.succeeds(post("/api/v1/password-resets").json(&json!({"email": email})))
+        .await;
+    let token = app
+        .mail_queue
+        .take_newest_to(email)
+        .expect("an email")
+        .token;
+    let body = json!({"token": token.reveal(), "password": PASSWORD});
+    app.succeeds(post("/api/v1/password-resets/confirm").json(&body))
+        .await;
+}
+
+async fn verified_member(app: &Fixture) -> String {
+    let session = app.member(OLD).await;
+    app.succeeds(post("/api/v1/me/email/verification").token(&session))
+        .await;
+    confirm(app, &app.take_email().expect("an email").1).await;
+    session
+}
+
+async fn api_token(app: &Fixture, session: &str) -> String {
+    let body = json!({"name": "script", "scopes": ["read"]});
+    let made = app
+        .succeeds(post("/api/v1/me/tokens").token(session).json(&body))
+        .await;
+    made["token"].as_str().expect("a token").to_owned()
+}
+
+async fn sign_in(app: &Fixture) -> Response {
+    app.send(post("/api/v1/sessions").json(&json!({"email": NEW, "password": PASSWORD})))
+        .await
+}
+
+#[tokio::test]
+async fn the_holder_of_an_address_from_staff_still_needs_the_second_factor() {
+    let app = Fixture::new();
+    turn_on(&app, &verified_member(&app).await).await;
+    change(&app, OPERATOR, OLD, &json!({"email": NEW})).await;
+    reset_from(&app, NEW).await;
+    sign_in(&app)
+        .await
+        .is_problem(401, "second_factor_required");
+}
+
+#[tokio::test]
+async fn staff_can_take_an_account_from_the_holder_of_a_mistyped_address() {
+    let app = Fixture::new();
+    let stranger = verified_member(&app).await;
+    let token = api_token(&app, &stranger).await;
+    turn_on(&app, &stranger).await;
+    let alone = change(&app, OPERATOR, OLD, &json!({"revoke_access": true})).await;
+    alone.is_problem(422, "invalid_fields");
+    change(
+        &app,
+        OPERATOR,
+        OLD,
+        &json!({"email": NEW, "revoke_access": true}),
+    )
+    .await;
+    for credential in [&stranger, &token] {
+        assert_eq!(
+            app.send(get("/api/v1/me").token(credential)).await.status,
+            401
+        );
+    }
+    sign_in(&app).await.is_problem(401, "bad_credentials");
+    reset_from(&app, NEW).await;
+    assert_eq!(sign_in(&app).await.status, 201);
+}
+
+#[tokio::test]
+async fn a_reset_from_the_new_address_revokes_older_tokens() {
+    let app = Fixture::new();
+    let squatter = verified_member(&app).await;
+    app.clock.advance_ms(1_000);
+    let token = api_token(&app, &squatter).await;
+    app.clock.advance_ms(1_000);
+    confirm(&app, &token_for(&app, &squatter, NEW).await).await;
+    reset_from(&app, NEW).await;
+    assert_eq!(app.send(get("/api/v1/me").token(&token)).await.status, 401);
+}
+
+#[tokio::test]
+async fn an_administrator_gives_no_new_address_together_with_the_role() {
+    let app = Fixture::new();
+    let admin = app.admin("root@example.com").await;
+    app.register(OLD).await;
+    let changed = change(&app, &admin, OLD, &json!({"email": NEW, "role": "admin"})).await;
+    changed.is_problem(403, "forbidden");
 }

@@ -110,6 +110,18 @@ async fn a_walk_in_has_the_named_host_or_none_and_can_be_undone_for_a_while() {
     assert_eq!(alone["anonymous"], true, "{alone}");
     assert!(!admin.open("/bookings").await.text.contains("Walter"));
 
+    let file = get("/api/v1/admin/exports/bookings?space=nevsky").token(OPERATOR);
+    let file = app.send(file).await.text;
+    let other = Fixture::with_space().await;
+    office(&other).await;
+    for (app, outcome) in [(&app, "unchanged"), (&other, "created")] {
+        let report =
+            crate::api::imports::send(app, OPERATOR, "bookings?space=nevsky", file.as_bytes())
+                .await;
+        assert_eq!(report.body[outcome], 2, "{report:?}");
+    }
+    assert_eq!(newest(&other).await["anonymous"], true);
+
     assert_eq!(admin.submit(&undo).await.status, 303);
     assert_eq!(newest(&app).await["status"], "cancelled");
     app.clock.advance_ms(16 * 60_000);

@@ -140,7 +140,7 @@ async fn a_members_page_changes_details_and_erases_only_when_confirmed() {
                 .fill("note", "Has a key"),
         )
         .await;
-    assert_eq!(refused.status, 409);
+    assert!(refused.text.contains("already has an account"));
     assert!(refused.text.contains("Has a key"), "the input is kept");
     admin
         .submit(

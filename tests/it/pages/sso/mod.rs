@@ -448,3 +448,32 @@ async fn saving_checks_discovery_and_the_secret_is_never_shown() {
             .all(|it| !it.text.contains(SECRET))
     );
 }
+
+#[tokio::test]
+async fn a_new_address_keeps_the_second_factor_and_its_reset_ends_an_older_identity() {
+    const NEW: &str = "a@example.com";
+    let setup = Setup::new().await;
+    let app = &setup.app;
+    let mut anna = Browser::signed_in(app, ANNA).await;
+    let callback = setup.begin(&mut anna, &person("1", ANNA)).await;
+    anna.open(&callback).await;
+    let session = app.access(ANNA).await;
+    let id = app.succeeds(get("/api/v1/me").token(&session)).await["id"].clone();
+    turn_on(app, &session).await;
+    let change = patch(&format!("/api/v1/admin/users/{ANNA}")).token(OPERATOR);
+    app.succeeds(change.json(&json!({"email": NEW}))).await;
+    app.succeeds(post("/api/v1/password-resets").json(&json!({"email": NEW})))
+        .await;
+    let token = app.mail_queue.take_newest_to(NEW).expect("an email").token;
+    let body = json!({"token": token.reveal(), "password": "another long password"});
+    app.succeeds(post("/api/v1/password-resets/confirm").json(&body))
+        .await;
+    assert_ne!(setup.account(&person("1", ANNA)).await["id"], id);
+
+    let change = patch(&format!("/api/v1/admin/users/{NEW}")).token(OPERATOR);
+    app.succeeds(change.json(&json!({"email": "b@example.com"})))
+        .await;
+    let (browser, asked) = setup.sign_in(&person("2", "b@example.com")).await;
+    asked.form("/sign-in/code");
+    assert!(!browser.cookies.contains_key("mesto_access"));
+}

@@ -6,13 +6,14 @@ use mesto_booking::{
         access::AccessCommand,
         account::{DetailsChange, Role, User, UserStatus},
         identity::Identity,
+        second_factor::SecondFactor,
         token::Purpose,
     },
     format::{Added, Since},
     ids::{BookingId, UserId},
     imports::MemberRow,
     ledger::EventKind,
-    secret::TokenHash,
+    secret::{TokenHash, TotpSecret},
     settings::Settings,
     text::Email,
 };
@@ -30,6 +31,7 @@ fn people_keep_their_bytes() {
         phone: Some("1".parse().ok()),
         note: Some("n".parse().ok()),
         cancel_bookings: true,
+        revoke_access: true,
     };
     let change = Command::ChangeUser {
         user,
@@ -73,6 +75,15 @@ fn people_keep_their_bytes() {
             hash,
         }),
     );
+    let factor = SecondFactor {
+        secret: TotpSecret::new([4; 20]).into(),
+        made: 3,
+        confirmed_at: Some(Instant::from_ms(9)),
+        last_step: 1,
+        recovery: Vec::new(),
+        is_owners: Added(Some(())),
+    };
+    golden.pin("owners_second_factor", factor);
     golden.pin("purpose", Purpose::EmailChange);
     golden.pin(
         "settings",

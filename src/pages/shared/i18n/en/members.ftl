@@ -629,7 +629,7 @@ problem-too-short-notice-why = This space requires you to book further in advanc
 problem-too-far-ahead = Too far in advance
 problem-too-far-ahead-why = Booking for this date hasn't opened yet.
 problem-too-long = Booking too long
-problem-too-long-why = This exceeds the maximum duration for this space.
+problem-too-long-why = This is longer than a booking may be here. Choose a shorter time, or another zone.
 problem-too-short = Booking too short
 problem-too-short-why = { $slots ->
     [one] The minimum duration is 1 slot.

@@ -626,7 +626,7 @@ problem-too-short-notice-why = Este espacio exige reservar con más antelación.
 problem-too-far-ahead = Demasiada antelación
 problem-too-far-ahead-why = Las reservas para esta fecha aún no están abiertas.
 problem-too-long = Reserva demasiado larga
-problem-too-long-why = Supera la duración máxima de este espacio.
+problem-too-long-why = Supera la duración máxima permitida aquí. Elija menos tiempo u otra zona.
 problem-too-short = Reserva demasiado corta
 problem-too-short-why = { $slots ->
     [one] La duración mínima es de { $slots } franja.

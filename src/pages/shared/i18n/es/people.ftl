@@ -2,7 +2,7 @@
 
 picker-placeholder = Nombre o correo
 picker-nobody = No se ha encontrado a nadie
-field-unknown-person = No se ha encontrado a nadie con este nombre. Prueba con su correo.
+field-unknown-person = No se ha encontrado a nadie con este nombre. Pruebe con su correo.
 field-several-people = Coinciden varias personas. Escribe más del nombre, o el correo.
 field-other-kind = Has cambiado el tipo. Vuelve a elegir de la lista.
 table-range = { $first }–{ $last } de { $total }
@@ -100,3 +100,14 @@ email-new-hint = Enviaremos un enlace allí. Tu dirección cambiará cuando lo c
 email-change-sent = Hemos enviado un enlace a { $email }. Caduca en 24 horas.
 email-not-sent = El correo no está configurado, así que no llegará ningún enlace. Pide ayuda a un administrador.
 nav-home = Inicio
+take-back-booked = { $name } ha reservado su puesto: { $when }
+take-back-somebody = Otro miembro
+take-back-others = Puede recuperar los demás días.
+person-revoke = La dirección anterior era de otra persona: cerrar sus sesiones y borrar su contraseña
+people-bookings-cancelled = Sus reservas se han cancelado. «Deshacer» solo restablece el acceso.
+usage-no-member = Sin miembro
+block-desks = Puestos (varios con Mayús o Ctrl)
+email-change-send = Enviar enlace de confirmación
+email-change-confirm = { $email } pasará a ser la dirección de la cuenta de { $name }. Si no es usted, cierre esta página.
+email-change-done = Su dirección es ahora { $email }.
+field-has-account = Esta dirección ya tiene una cuenta. Búsquela en Personas.

@@ -629,7 +629,7 @@ problem-too-short-notice-why = Cet espace demande de réserver plus à l’avanc
 problem-too-far-ahead = Date trop lointaine
 problem-too-far-ahead-why = Les réservations pour cette date ne sont pas encore ouvertes.
 problem-too-long = Réservation trop longue
-problem-too-long-why = Elle dépasse la durée maximale dans cet espace.
+problem-too-long-why = C’est plus long qu’une réservation ne peut l’être ici. Choisissez une durée plus courte ou une autre zone.
 problem-too-short = Réservation trop courte
 problem-too-short-why = { $slots ->
     [one] La durée minimale est de { $slots } créneau.

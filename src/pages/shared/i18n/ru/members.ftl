@@ -660,7 +660,7 @@ problem-too-short-notice-why = Здесь нужно бронировать за
 problem-too-far-ahead = Слишком далёкая дата
 problem-too-far-ahead-why = Бронирование на этот день ещё не открыто.
 problem-too-long = Слишком длинная бронь
-problem-too-long-why = Здесь нельзя бронировать так надолго.
+problem-too-long-why = Здесь нельзя бронировать так надолго. Выберите время короче или другую зону.
 problem-too-short = Слишком короткая бронь
 problem-too-short-why = { $slots ->
     [one] Бронь здесь не короче { $slots } слота.
