@@ -233,6 +233,10 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
         .iter()
         .filter(|(desk, _)| desk.kind() == DeskKind::Desk)
         .filter(|(_, cells)| chosen.state(day, cells) == DeskState::Free)
+        .filter(|(desk, _)| {
+            day.grids
+                .allows_length(desk, chosen.to.ms_since(chosen.from))
+        })
         .collect();
     let all = free.len();
     free.sort_by_key(|(desk, cells)| (rank(desk), std::cmp::Reverse(free_count(cells)), desk.hall));

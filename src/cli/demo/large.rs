@@ -68,6 +68,10 @@ pub async fn fill(client: &Client, scale: usize) -> anyhow::Result<Vec<String>> 
             created => drop(created?),
         }
     }
+    let settings = json!({ "front_desk_sees_members": true });
+    client
+        .expect(Method::PATCH, "/api/v1/admin/settings", Some(&settings))
+        .await?;
     let members = members::members(300 * scale);
     for member in &members[..SHOWN] {
         show_on_plan(client, member).await?;

@@ -30,7 +30,7 @@ pub(super) fn form(ctx: &PageContext, typed: &str, problem: Option<&Problem>) ->
         form.stack method="post" action="/profile/email" data-send {
             (ctx.hidden_fields())
             (input.show(ctx, problem))
-            button { (locale.t("letter-send")) }
+            button { (locale.t("email-change-send")) }
         }
     }
 }

@@ -130,7 +130,15 @@ pub(crate) async fn password(
 /// An address to be verified, with an email's token.
 pub(crate) async fn address_form(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let token = token_of(query.as_deref()).unwrap_or_default();
-    let main = verification(&ctx, &token, None);
+    let change = ctx.service().requested_change(&token).await?;
+    let lead = change.map(|(user, email)| {
+        let with = [
+            ("name", user.name().to_owned().into()),
+            ("email", email.to_string().into()),
+        ];
+        ctx.locale.t_with("email-change-confirm", &with)
+    });
+    let main = verification(&ctx, &token, lead, None);
     Ok(shown(&ctx, main, None))
 }
 
@@ -141,9 +149,19 @@ pub(crate) async fn address(
 ) -> PageResult {
     let (token, keyed) = (form.text("token"), form.write());
     let service = ctx.service();
+    let change = service.requested_change(&token).await.ok().flatten();
     let call = || service.verify_email(address, &keyed, &token);
     let verified = write(call).await.0;
-    let again = |ctx: &PageContext, problem: &Problem| verification(ctx, &token, Some(problem));
+    if let Some((user, email)) = change.filter(|_| verified.is_ok())
+        && ctx.caller().is_some_and(|caller| caller.user == user.id)
+    {
+        let text = ctx
+            .locale
+            .t_with("email-change-done", &[("email", email.to_string().into())]);
+        return Ok(crate::shared::notice::Notice::new(text).at(&ctx, "/profile", ""));
+    }
+    let again =
+        |ctx: &PageContext, problem: &Problem| verification(ctx, &token, None, Some(problem));
     result_page(&ctx, verified, "email-verification-done", again)
 }
 
@@ -281,11 +299,17 @@ fn new_password(
     }
 }
 
-fn verification(ctx: &PageContext, token: &str, problem: Option<&Problem>) -> Markup {
+fn verification(
+    ctx: &PageContext,
+    token: &str,
+    lead: Option<String>,
+    problem: Option<&Problem>,
+) -> Markup {
     let locale = &ctx.locale;
     html! {
         section.narrow {
             h1 { (locale.t("email-verify")) }
+            @if let Some(lead) = lead { p.lead.user-text { (lead) } }
             (alert(ctx, problem))
             form.stack method="post" action=(EMAIL_VERIFICATION_PATH) {
                 (ctx.hidden_fields())

@@ -138,6 +138,9 @@ pub(super) fn moment(ctx: &PageContext, at: Instant, zone: &TimeZoneName) -> Str
     format!("{date}, {}", locale.time(at, zone))
 }
 
+/// A space with more desks gets a list to choose from, which is shorter and selects ranges.
+const CHECKBOXES_MAX: usize = 500;
+
 fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem)>) -> Markup {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
@@ -151,13 +154,21 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
             h2 { (locale.t("block-new")) }
             (error_summary_with(ctx, problem, &in_the_way(ctx, whole, problem)))
             (period(ctx, &today, sent))
-            @for (hall, desks) in &whole.halls {
+            @if whole.halls.iter().map(|(_, desks)| desks.len()).sum::<usize>() > CHECKBOXES_MAX {
+                label.field { span { (locale.t("block-desks")) }
+                    select name="desks" multiple size="12" { @for (hall, desks) in &whole.halls {
+                        optgroup label=(hall.name) { @for desk in desks {
+                            option value=(desk.id) selected[chosen.contains(&desk.id.to_string())] { (desk.label) }
+                        } }
+                    } }
+                }
+            } @else { @for (hall, desks) in &whole.halls {
                 fieldset.chips { legend { (hall.name) }
                     @for desk in desks {
                         label.chip { input type="checkbox" name="desks" value=(desk.id) checked[chosen.contains(&desk.id.to_string())]; span { (desk.label) } }
                     }
                 }
-            }
+            } }
             (FormField { name: "reason", label: locale.t("reason"), kind: "text", value: sent.map(|(form, _)| form.text("reason")).unwrap_or_default(), hint: Some(locale.t("block-reason-hint")), required: false }.show(ctx, problem))
             label.check { input type="checkbox" name="cancel" value="yes" checked[sent.is_some_and(|(form, _)| form.optional("cancel").is_some())]; span { (locale.t("block-cancel")) } }
             button.main { (locale.t("block-make")) }

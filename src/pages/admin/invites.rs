@@ -168,6 +168,13 @@ pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
         let wanted = request_of(&form, ctx.service().sends_email())?.parse()?;
         let keyed = form.write();
         let service = ctx.service();
+        if let Some(email) = &form.optional("email")
+            && read(|consistency| service.user(admin, consistency, email))
+                .await
+                .is_ok()
+        {
+            return Err(super::people::has_account());
+        }
         let call = || service.create_invite(admin, &keyed, wanted.clone());
         write(call).await.0
     };

@@ -82,13 +82,22 @@ async function show(response, typed) {
   sendAgain();
 }
 
+/**
+ * Whether a button only asks for the same form with other choices.
+ * @param {HTMLButtonElement | null} button
+ */
+const isRefresh = (button) => button?.name === "apply";
+
 async function send(form, submitter) {
   const body = new URLSearchParams(new FormData(form, submitter));
   const button = submitter ?? form.querySelector("button");
   button?.setAttribute("aria-busy", "true");
-  form.dataset.sending = "yes";
+  const turn = (form.dataset.sending = isRefresh(submitter) ? "refresh" : "yes");
   try {
     const { response, again } = await answer(form, body);
+    // What was chosen or sent meanwhile is newer than this answer.
+    if (form.dataset.sending !== turn) return;
+    if (turn === "refresh" && String(new URLSearchParams(new FormData(form, submitter))) !== String(body)) return await send(form, submitter);
     if (!response) return say(words["gave-up"], 0);
     if (!response.redirected) {
       say("");
@@ -98,7 +107,7 @@ async function send(form, submitter) {
     if (again && to.searchParams.has("done")) to.searchParams.set("waited", "1");
     location.assign(to);
   } finally {
-    delete form.dataset.sending;
+    if (form.dataset.sending === turn) delete form.dataset.sending;
     button?.removeAttribute("aria-busy");
   }
 }
@@ -121,7 +130,7 @@ export function takeOver() {
     // The browser sends files itself: it shows their progress, and waits as long as they take.
     if (!form.matches("form[data-send]") || form.enctype === "multipart/form-data") return;
     event.preventDefault();
-    if (!form.dataset.sending) send(form, event.submitter);
+    if (!form.dataset.sending || (form.dataset.sending === "refresh" && !isRefresh(event.submitter))) send(form, event.submitter);
   });
   sendAgain();
 }

@@ -6,14 +6,18 @@ const PAUSE_MS = 150;
 /** The scrolled elements of the page, each with its id. */
 const scrollers = () => [...document.querySelectorAll("[data-keep-scroll]")];
 
+/** The fields whose text outlasts the sending of another form. */
+const keptFields = () => /** @type {HTMLInputElement[]} */ ([...document.querySelectorAll("[data-keep-place] input:not([type=hidden])")]);
+
 document.addEventListener("submit", ({ target }) => {
   if (!(target instanceof HTMLFormElement) || target.method !== "post") return;
   const inner = scrollers().map(({ id, scrollLeft, scrollTop }) => [id, scrollLeft, scrollTop]);
-  sessionStorage.setItem(PLACE, JSON.stringify({ path: location.pathname, top: scrollY, inner }));
+  const typed = keptFields().filter(({ form }) => form !== target).map(({ name, value }) => [name, value]);
+  sessionStorage.setItem(PLACE, JSON.stringify({ path: location.pathname, top: scrollY, inner, typed }));
 });
 
 function restorePlace() {
-  /** @type {{ path: string, top: number, inner: [string, number, number][] } | null} */
+  /** @type {{ path: string, top: number, inner: [string, number, number][], typed: [string, string][] } | null} */
   const place = JSON.parse(sessionStorage.getItem(PLACE) ?? "null");
   sessionStorage.removeItem(PLACE);
   const message = document.querySelector(".toast");
@@ -22,6 +26,7 @@ function restorePlace() {
   message.setAttribute("tabindex", "-1");
   /** @type {HTMLElement} */ (message).focus({ preventScroll: true });
   if (place?.path !== location.pathname) return;
+  for (const field of keptFields()) field.value ||= new Map(place.typed).get(field.name) ?? "";
   scrollTo(0, place.top);
   for (const [id, left, top] of place.inner) document.getElementById(id)?.scrollTo(left, top);
 }

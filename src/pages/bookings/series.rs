@@ -154,7 +154,7 @@ fn form_main(ctx: &PageContext, when: &SelectedTime, desk: &Desk, sent: &Sent<'_
     html! {
         section.card.series {
             p.eyebrow { (day.space.details.name) }
-            h1 { @if sent.week.is_none() { (desk.label) ", " } (when.time.span(locale, day)) }
+            h1 { @if sent.week.is_none() { (desk.label) } @else { (locale.t("working-week")) } ", " (when.time.span(locale, day)) }
             (alert(ctx, sent.problem))
             (in_the_way(ctx, sent.parts))
             form.stack method="post" action="/series" data-send data-applies {

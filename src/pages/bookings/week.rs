@@ -85,7 +85,8 @@ impl Week {
                 let asked = TimeRange::of(&shared, day).zip(row);
                 asked.is_some_and(|(time, (_, cells))| time.state(day, cells) == DeskState::Free)
             };
-            days.iter().filter(is_free).count()
+            let is_allowed = first.grids.allows_length(desk, time.to.ms_since(time.from));
+            days.iter().filter(is_free).count() * usize::from(is_allowed)
         };
         let desks = first.desks.iter().map(|(desk, _)| desk);
         let desks = desks.filter(|desk| desk.active && desk.kind() == DeskKind::Desk);
@@ -113,9 +114,11 @@ fn working_day(day: &Day, open: TimeRange, days: usize) -> TimeRange {
     let share_ms = day
         .allowance_ms
         .map_or(u64::MAX, |left| left / days.max(1) as u64);
+    let longest = day.space.details.rules.longest_slots;
     let ends = slots
         .map(|slot| slot.interval.ends())
-        .filter(|at| *at > from);
+        .filter(|at| *at > from)
+        .take(longest.map_or(usize::MAX, usize::from));
     let fitting = ends
         .clone()
         .filter(|at| at.ms_since(from) <= share_ms.min(8 * HOUR_MS))

@@ -52,9 +52,14 @@ pub(crate) fn input(
     required: bool,
     error: Option<&str>,
 ) -> Markup {
+    // A front desk that may not search members would find only the few who have agreed to be shown.
+    let by_name = ctx.staff().is_err()
+        || ctx
+            .caller()
+            .is_some_and(|it| ctx.service().shows_members_to(it));
     html! {
         input type="text" name=(name) value=(value) required[required] maxlength=(PersonSearch::MAX_CHARS)
-            placeholder=(ctx.locale.t("picker-placeholder")) autocomplete="off" autocapitalize="none" spellcheck="false"
+            placeholder=(ctx.locale.t(if by_name { "picker-placeholder" } else { "email" })) autocomplete="off" autocapitalize="none" spellcheck="false"
             data-picker=(ctx.locale.t("picker-nobody")) aria-invalid=[error.map(|_| "true")] aria-describedby=[error];
     }
 }

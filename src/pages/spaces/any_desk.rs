@@ -48,8 +48,13 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
         random::<32>(ctx.service().entropy()),
     );
     let chance = |number: u64| *blake3::keyed_hash(&salt, &number.to_be_bytes()).as_bytes();
+    let is_too_long = |desk| {
+        let time = view.chosen_for(desk);
+        time.is_some_and(|it| !view.day.grids.allows_length(desk, it.to.ms_since(it.from)))
+    };
     let best = desks.min_by_key(|(desk, _)| {
         (
+            is_too_long(desk),
             desk.owner() != Some(caller.user),
             Some(desk.hall) != hall,
             chance(desk.id.number()),

@@ -227,7 +227,7 @@ impl Service {
         window: Window,
     ) -> Result<Indexed<Directory>, Failure> {
         let first = self.read(staff, consistency, |view| {
-            Matcher::new(view, search).map(|it| (it, query::membership_plans(view.store)))
+            Matcher::new(view, search).map(|it| (it, plans_by_name(view)))
         });
         let Indexed {
             value: (matcher, plans),
@@ -346,7 +346,7 @@ impl Service {
             desks.retain(|it| view.caller.is_none_or(|caller| caller.manages(it.space.id)));
             let factor = query::second_factor(view.store, user.id);
             Ok(MemberDetails {
-                plans: query::membership_plans(view.store),
+                plans: plans_by_name(view),
                 allowance: allowance(view, user.id, None),
                 desks,
                 needs_invitation: needs_invitation(view.store, &user),
@@ -404,4 +404,10 @@ fn keep_first(users: &mut Vec<User>, count: usize, order: impl Fn(&User, &User) 
         users.truncate(count);
     }
     users.sort_unstable_by(order);
+}
+
+fn plans_by_name(view: &ReadView<'_>) -> Vec<MembershipPlan> {
+    let mut plans = query::membership_plans(view.store);
+    crate::collation::sort_by_name(&mut plans, |plan| plan.name.as_str());
+    plans
 }

@@ -182,6 +182,16 @@ impl Service {
         Ok(read.await?.value)
     }
 
+    /// The account whose address a token would change, and the new address.
+    pub async fn requested_change(&self, token: &str) -> Result<Option<(User, Email)>, Failure> {
+        let read = self.read(None, Consistency::Linearizable, |view| {
+            let user =
+                query::token_owner(view.store, view.now, parsed(token), Purpose::EmailChange)?;
+            query::requested_email(view.store, user.id).map(|email| (user, email))
+        });
+        Ok(read.await?.value)
+    }
+
     /// Counts an email against the rate limits before it is requested, whether or not the address has an account.
     pub(super) fn count_email(
         &self,

@@ -125,7 +125,12 @@ impl Service {
             let people = bookings.into_iter().filter_map(|booking| {
                 let user = query::user(view.store, booking.user)?;
                 let (local, domain) = user.email.as_ref()?.as_str().split_once('@')?;
-                let masked = || format!("{}…@{domain}", &local[..local.len().div_ceil(3).min(3)]);
+                let masked = || {
+                    format!(
+                        "{local:.shown$}…@{domain}",
+                        shown = local.chars().count().div_ceil(3).min(3)
+                    )
+                };
                 let name = crate::accounts::directory::shown_name(view, &user);
                 Some((user.id, name.map_or_else(masked, ToString::to_string)))
             });

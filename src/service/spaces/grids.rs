@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use mesto_booking::{
     Instant,
     ids::ZoneId,
+    instant::MINUTE_MS,
     spaces::layout::{Desk, DeskKind},
 };
 
@@ -23,6 +24,8 @@ pub struct Grids {
     space_minutes: u16,
     /// The zones that set a slot length.
     zone_minutes: BTreeMap<ZoneId, u16>,
+    /// The longest booking in slots, outside all zones and in each zone that has rules.
+    longest_slots: BTreeMap<Option<ZoneId>, Option<u16>>,
     by_minutes: BTreeMap<u16, Grid>,
     /// The slots that forms offer, in order.
     offered: Vec<Slot>,
@@ -45,7 +48,11 @@ impl Grids {
     ) -> Self {
         let own = whole.zone_rules.iter();
         let own = own.filter_map(|(zone, rules)| Some((*zone, rules.own_slot_minutes()?)));
+        let usual = whole.space.details.rules;
+        let longest = whole.zone_rules.iter();
+        let longest = longest.map(|(zone, rules)| (Some(*zone), rules.limits(usual).longest_slots));
         let mut grids = Self {
+            longest_slots: longest.chain([(None, usual.longest_slots)]).collect(),
             space_minutes: whole.space.details.slot_minutes,
             zone_minutes: own.collect(),
             ..Self::default()
@@ -75,6 +82,20 @@ impl Grids {
     pub fn columns(&self, zone: Option<ZoneId>) -> &[usize] {
         let grid = self.by_minutes.get(&self.slot_minutes(zone));
         grid.map_or(&[], |grid| &grid.columns)
+    }
+
+    /// Whether a booking of this length is within the maximum of a desk's zone.
+    #[must_use]
+    pub fn allows_length(&self, desk: &Desk, length_ms: u64) -> bool {
+        let longest = self
+            .longest_slots
+            .get(&desk.zone)
+            .or(self.longest_slots.get(&None));
+        let slot_ms = u64::from(self.slot_minutes(desk.zone)) * MINUTE_MS;
+        longest
+            .copied()
+            .flatten()
+            .is_none_or(|slots| length_ms <= u64::from(slots) * slot_ms)
     }
 
     /// Whether the desks of the space have more than one slot length.

@@ -91,10 +91,10 @@ impl AddressPrefix {
         }
     }
 
-    /// Whether an address that begins with [`Self::stored`] is one of those that were asked for.
+    /// Whether an address is one of those that were asked for.
     pub(crate) fn matches(&self, email: &Email) -> bool {
         let own = email.as_str().rsplit('@').next().unwrap_or_default();
         let begins = |domain: &String| idna::domain_to_unicode(own).0.starts_with(domain);
-        self.domain.as_ref().is_none_or(begins)
+        email.as_str().starts_with(&self.stored) && self.domain.as_ref().is_none_or(begins)
     }
 }

@@ -69,7 +69,7 @@ async function walkOn(page, look, number) {
 
   await page.goto(`/spaces/nevsky/together?date=${day(44 + number)}&from=10:00&to=12:00&seats=2`);
   await look("together");
-  await page.locator('.booking a[href*="desk="]').first().click();
+  await page.locator('.booking button[name=desk]').first().click();
   await look("seats");
   await page.locator(".seat [name=email]").nth(1).fill("nobody-at-all@example.com");
   await press("/groups");

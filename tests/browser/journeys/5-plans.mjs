@@ -4,7 +4,7 @@ import { api, clean, day, person, plan, register, shown, somebody, taken, token,
 import { inBoth, languages } from "../words.mjs";
 
 const number = (language) => languages.indexOf(language);
-const press = (page, action) => page.locator(`main form[action$="${action}"] button`).first().click();
+const press = (page, action) => page.locator(`main form[action$="${action}"] button:not(.vh):not([name=apply])`).first().click();
 
 export const journeys = {
   ...inBoth("waits for a taken desk, and gets it the moment it is free", async (language) => {
@@ -100,7 +100,7 @@ export const journeys = {
     await page.locator('button[formaction$="/together"]').click();
     await page.fill("[name=seats]", "3");
     await page.locator(".filter button").click();
-    await page.locator('.booking a[href*="desk="]').first().click();
+    await page.locator('.booking button[name=desk]').first().click();
     assert.equal(await page.locator(".seat").count(), 3);
     const emails = page.locator(".seat [name=email]");
     await emails.nth(1).fill(friend);

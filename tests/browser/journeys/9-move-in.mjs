@@ -196,7 +196,10 @@ async function setUp(page, link, bookings) {
   assert.deepEqual(await counts(page), [bookings.length, 0, 0, 0]);
   await hand.press("Continue");
 
-  assert.equal(await page.locator(".checklist .ticked").count(), 5);
+  await check(page, "access");
+  await hand.press("Save");
+
+  assert.equal(await page.locator(".checklist .ticked").count(), 6);
   await check(page, "ready");
   await hand.press("View floor plan");
   return hand.clicks;

@@ -16,7 +16,7 @@ const PHONE = { language: "en", phone: true };
 async function add(admin, issuer) {
   await admin.goto("/admin/identity-providers");
   assert.equal(await admin.inputValue("#redirect-uri"), `${node(1)}/sign-in/providers/1/callback`);
-  await admin.click("main summary");
+  await admin.click("main form summary");
   const fields = { name: NAME, issuer: `${issuer}/wrong`, ...CLIENT, domains: "sso.example", role_claim: "realm_access.roles", role_value: "boss" };
   for (const [name, value] of Object.entries(fields)) await admin.locator(`[name=${name}]`).first().fill(value);
   await admin.locator("[name=role]").first().selectOption("admin");

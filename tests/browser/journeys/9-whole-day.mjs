@@ -56,7 +56,7 @@ export const alone = {
     await clicks(member, [`${OFFER} a.offer-desk`, ".ticket button.main"], "booked");
     const [first] = await bookings();
     assert.ok(Date.parse(first.starts_at) < Date.now(), "the running slot is booked");
-    await desk.locator(`#today-expected [id="${first.id}"]`).waitFor();
+    await desk.locator(`#today-late [id="${first.id}"]`).waitFor();
     await member.goto("/");
     await looked(member, phone, "day-check-in");
     await clicks(member, ["form.check-in-due button"], "here");
@@ -66,7 +66,7 @@ export const alone = {
     await desk.fill("[name='guest/name']", "Walk-in <Guest>");
     kill(lead);
     await desk.click("#walk-in button.main");
-    await desk.waitForURL(/done=booked/);
+    await desk.locator(".toast", { hasText: "is seated at" }).waitFor();
     assert.equal(await desk.locator("#today-arrived tr", { hasText: "Walk-in <Guest>" }).count(), 1);
     await clicks(member, ['.running-do form[action$="/move"] button'], "moved");
     assert.equal(Date.parse((await bookings())[0].ends_at), Date.parse(first.ends_at) + 3600 * 1000, "one more hour");
@@ -93,12 +93,12 @@ export const alone = {
     await desk.goto("/admin/today?space=nevsky&q=invit");
     assert.equal(await desk.locator("#today-live tbody tr").count(), 1);
     await desk.locator("#today-expected button.main").click();
-    await desk.waitForURL(/done=arrived/);
+    await desk.locator(".toast", { hasText: "checked in" }).waitFor();
     await looked(desk, desktop, "day-today");
     await desk.locator(`[id="${room.split("/").pop()}"] a.danger`).click();
     await desk.fill("[name=reason]", "The heating has failed");
     await desk.click("button.danger");
-    await desk.waitForURL(/done=/);
+    await desk.locator(".toast", { hasText: "cancelled" }).waitFor();
     await member.goto(room);
     assert.match(await member.innerText("main"), /The heating has failed/);
 

@@ -105,6 +105,8 @@ export const alone = {
     await page.locator(`#today-expected #${id}`).waitFor();
     await cluster("start", first);
 
+    await page.fill("#today-search [name=q]", "G-01");
+    await page.locator("#today-assigned", { hasText: "G-01" }).waitFor();
     await page.fill("#today-search [name=q]", "mikhail");
     await page.locator("#today-others", { hasText: "Mikhail Member" }).waitFor();
     await page.getByRole("link", { name: "Tomorrow" }).click();
@@ -125,6 +127,17 @@ export const alone = {
     await page.getByRole("button", { name: "Book any free desk" }).click();
     await page.waitForURL(/\/bookings\/.*done=booked/);
     clean(page);
+  },
+
+  async "a day that is ticked while the total is on its way stays so"() {
+    const page = await open(MEMBER, { phone: true });
+    await page.goto("/");
+    await page.getByRole("link", { name: "Monday to Friday" }).first().click();
+    await page.route("**/series", async (route) => (await new Promise((done) => setTimeout(done, 600)), route.continue()));
+    const chip = (name) => page.locator(`.chip:has([name=weekday][value=${name}])`);
+    for (const name of ["sat", "sun"]) await chip(name).click();
+    await page.locator("form[data-sending]").waitFor({ state: "detached" });
+    assert.equal(await page.locator("[name=weekday]:is([value=sat], [value=sun]):checked").count(), 2);
   },
 
   async "a hall takes the shape of its picture, and a row of desks is placed by dragging"() {

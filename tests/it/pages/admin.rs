@@ -332,7 +332,7 @@ async fn users_are_suspended_and_reactivated() {
         StatusCode::PRECONDITION_FAILED,
         "the version has changed"
     );
-    let mine = root.open("/admin/users?q=root").await;
+    let mine = root.open("/admin/users?email=root").await;
     let mine = root.open(&mine.links("/admin/users/usr_")[0]).await;
     assert!(!mine.text.contains("id=\"access\""), "{}", mine.text);
 }

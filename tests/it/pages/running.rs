@@ -199,3 +199,30 @@ async fn the_waitlist_is_offered_from_the_next_slot() {
         "2026-03-02T07:00:00Z"
     );
 }
+
+#[tokio::test]
+async fn a_week_is_not_offered_in_a_zone_whose_bookings_are_shorter() {
+    let app = Fixture::with_space().await;
+    let mut admin = super::admin::admin(&app).await;
+    let desks = app.desks().await;
+    let space = admin.open("/admin/spaces/nevsky").await;
+    let mut zones = space.links("/admin/spaces/nevsky/halls/").into_iter();
+    let zone = zones.find(|link| link.contains("/zones/")).expect("a zone");
+    let offered = async || {
+        let mut anna = Browser::signed_in_as(&app, "root@example.com").await;
+        let home = anna.open("/").await;
+        let page = click(&mut anna, &home, "Monday to Friday").await.text;
+        desks
+            .iter()
+            .filter(|desk| page.contains(&format!("<option value=\"{desk}\"")))
+            .count()
+    };
+    let before = offered().await;
+    let form = admin
+        .open(&zone)
+        .await
+        .form(&zone)
+        .fill("rules/longest_slots", "2");
+    assert_eq!(admin.submit(&form).await.status, 303);
+    assert!((1..before).contains(&offered().await), "{before}");
+}

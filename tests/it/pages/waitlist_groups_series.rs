@@ -174,11 +174,7 @@ async fn a_group_is_booked_once_everybody_has_an_account_and_cancelled_at_once()
         "{}",
         group.text
     );
-    assert!(
-        group.text.contains(" · bo…@example.com"),
-        "{}",
-        group.text
-    );
+    assert!(group.text.contains(" · bo…@example.com"), "{}", group.text);
     let mut guest = Browser::signed_in_as(&app, "boris@example.com").await;
     let list = guest.open("/bookings").await;
     assert!(list.text.contains("booking-what"), "{}", list.text);

@@ -4,7 +4,9 @@ use axum::{extract::RawQuery, response::IntoResponse};
 use maud::{Markup, html};
 use mesto_api::{memberships::wire::usage::download, reports::wire::csv::Dialect};
 use mesto_booking::{instant::MINUTE_MS, spaces::desk_kind::DeskKind, statistics::Month};
-use mesto_service::{Consistency, exports::Subject, memberships::usage::MemberUsage};
+use mesto_service::{
+    Consistency, exports::Subject, memberships::usage::MemberUsage, text::PersonSearch,
+};
 
 use crate::{
     PageResult,
@@ -13,19 +15,26 @@ use crate::{
         imports,
         inputs::choice,
         layout::{Section, page},
+        people,
     },
     memberships::{kind_name, month_name},
     shared::{
         calls::{all_spaces, read},
+        context::PageContext,
         ignored_parameters::IgnoredParams,
-        locale::Locale,
+        links,
+        table::pager,
     },
 };
+
+const PAGE: usize = 100;
 
 #[derive(Default)]
 struct Params {
     month: Option<Month>,
     space: Option<String>,
+    q: String,
+    offset: usize,
     ignored: IgnoredParams,
 }
 
@@ -40,6 +49,8 @@ impl Params {
                         .known("usage-month", &value, value.parse().ok());
                 }
                 "space" if !value.is_empty() => params.space = Some(value.into_owned()),
+                "q" => params.q = value.chars().take(PersonSearch::MAX_CHARS).collect(),
+                "offset" => params.offset = value.parse().unwrap_or(0),
                 _ => {}
             }
         }
@@ -66,6 +77,15 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         ("space", space.to_owned()),
     ];
     let title = format!("{}: {}", locale.t("usage"), month_name(locale, usage.month));
+    let search = PersonSearch::new(&params.q);
+    let members = usage.members.iter();
+    let members: Vec<_> = members
+        .filter(|it| search.matches(&[it.name(), it.email()]))
+        .collect();
+    let url = links::with_given(
+        "/admin/usage",
+        pairs.iter().cloned().chain([("q", params.q.clone())]),
+    );
     let main = html! {
         div.page-head {
             h1 { (title) }
@@ -74,19 +94,21 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         form.filter method="get" action="/admin/usage" {
             label.field { span { (locale.t("usage-month")) } input type="month" name="month" value=(usage.month) required pattern="[0-9]{4}-[0-9]{2}"; }
             (choice("space", &locale.t("space"), spaces, space))
+            label.field { span { (locale.t("picker-placeholder")) } input type="search" name="q" value=(params.q) autocomplete="off"; }
             button { (locale.t("show")) }
         }
         (params.ignored.show(locale))
         @if usage.members.is_empty() { p.lead { (locale.t("usage-none")) " " (locale.t("empty-usage")) } }
         @else {
-            div.scroll tabindex="0" role="region" aria-label=(title) { table.usage {
+            div.scroll tabindex="0" role="region" aria-label=(title) { table.dense.usage {
                 thead { tr {
                     th scope="col" { (locale.t("role-member")) } th scope="col" { (locale.t("membership-plan")) }
                     @for kind in DeskKind::ALL { th scope="col" { (kind_name(locale, kind)) } }
                     th scope="col" { (locale.t("usage-guests")) } th scope="col" { (locale.t("usage-upcoming")) }
                 } }
-                tbody { @for member in &usage.members { (row(locale, member)) } }
+                tbody { @for member in members.iter().skip(params.offset).take(PAGE) { (row(ctx, member)) } }
             } }
+            (pager(ctx, &url, params.offset, PAGE, members.len()))
         }
         p.hint { (locale.t("usage-hint")) }
     };
@@ -95,7 +117,8 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         .show(ctx))
 }
 
-fn row(locale: &Locale, member: &MemberUsage) -> Markup {
+fn row(ctx: &PageContext, member: &MemberUsage) -> Markup {
+    let locale = &ctx.locale;
     let time = |minutes: u64| match minutes {
         0 => "–".to_owned(),
         _ => locale.length(minutes * MINUTE_MS),
@@ -104,8 +127,8 @@ fn row(locale: &Locale, member: &MemberUsage) -> Markup {
     html! {
         tr {
             th scope="row" {
-                @if member.email().is_empty() { (locale.t("account-erased")) } @else { (member.email()) }
-                @if !member.name().is_empty() { br; span.fine { (member.name()) } }
+                @if let Some(user) = &member.user { (people::link(ctx, user)) } @else { (locale.t("usage-no-member")) }
+                @if !member.name().is_empty() && member.name() != member.email() { " " span.fine { (member.email()) } }
             }
             td { (member.plan.as_ref().map_or("–", |plan| plan.as_str())) }
             @for kind in DeskKind::ALL { td { (time(used.own_minutes(kind))) } }

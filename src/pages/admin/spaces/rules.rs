@@ -258,7 +258,7 @@ pub(super) fn space_fields(
             (meaning(locale, rules, slot_minutes))
             label.check { input type="checkbox" name=(RUNNING_SLOT) value="yes" checked[draft.ticked(RUNNING_SLOT, "yes", books_running)]; span { (locale.t("rule-book-running-slot")) } }
             (draft.shown(RUNNING_SLOT, books_running.then_some("yes")))
-            p.hint { (locale.t("space-rules-hint")) }
+
             div.columns { @for rule in &RULES { (field(rule)) } }
             @if zones.clone().next().is_some() {
                 h3.zones-title { (locale.t("zone-rules")) }

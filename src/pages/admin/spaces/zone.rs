@@ -121,7 +121,7 @@ async fn shown(
                 (draft.choice(RUNNING_SLOT, &locale.t("rule-book-running-slot"), running, is_running))
                 @for rule in &RULES {
                     @let value = own_value(&own, rule.name);
-                    @let as_space = inherited(rule.word(locale, usual.slot_minutes, (rule.value)(&usual.rules)));
+                    @let as_space = inherited(rule.word(locale, here.slot_minutes, (rule.value)(&usual.rules)));
                     @let off = rule.off.filter(|id| *id != "rule-usual").map(|id| (OFF.to_owned(), locale.t(id)));
                     @let options = [as_space].into_iter().chain(off).chain(rule.options(locale, here.slot_minutes, value.flatten()));
                     @let now = value.map(|it| it.map_or(OFF.to_owned(), |it| it.to_string())).unwrap_or_default();
@@ -169,6 +169,13 @@ fn apply(form: &Form, rules: &mut ZoneRules, space: Option<CheckIn>) -> Result<(
     let opens = limit("check_in/opens_minutes_before").flatten();
     let release = limit("check_in/release_minutes_after")
         .or(opens.and(space).map(|it| Some(it.release_minutes_after)));
+    if opens.is_some() && release.is_none() {
+        let (field, why) = (
+            "/rules/check_in/opens_minutes_before",
+            "check-in needs a release time too",
+        );
+        wrong.push(FieldError::new(field, "needs_release", why));
+    }
     let opens_minutes_before = opens
         .or(space.map(|it| it.opens_minutes_before))
         .unwrap_or(OPENS_MINUTES);

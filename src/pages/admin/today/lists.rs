@@ -70,12 +70,13 @@ pub(super) fn show(screen: &Screen<'_>) -> Markup {
             own.map(|(_, listed)| *listed).collect::<Vec<_>>(),
         )
     });
+    let assigned = assigned(screen);
     let lists: Vec<_> = lists.iter().filter(|(.., list)| !list.is_empty()).collect();
     html! {
         p.today-counts { @for (group, id, list) in &lists { a.bad[*group == Group::Late] href={ "#" (id) } { b { (list.len()) } " " (locale.t(id)) } } }
         div.scroll #today-rows data-keep-scroll tabindex="0" role="region" aria-label=(locale.t("admin-bookings")) {
             @if !screen.today.complete { p.alert { (locale.t("today-incomplete")) } }
-            @if found.is_empty() { p.lead { (locale.t(if screen.params.q.is_empty() { "today-nobody" } else { "today-no-match" })) } }
+            @if found.is_empty() && assigned.is_empty() { p.lead { (locale.t(if screen.params.q.is_empty() { "today-nobody" } else { "today-no-match" })) } }
             @for (group, id, list) in lists {
                 @let shown = if screen.params.list == *id { list.len() } else if group.is_due() { DUE_ROWS } else { OTHER_ROWS };
                 section id=(id) {
@@ -86,7 +87,11 @@ pub(super) fn show(screen: &Screen<'_>) -> Markup {
                     }
                 }
             }
-            (others(screen))
+            @if !assigned.is_empty() { section #today-assigned {
+                h2 { (locale.t("assignments")) }
+                table.dense { tbody { @for (name, desk) in &assigned { tr { th.user-text scope="row" { (name) } td { (desk) } } } } }
+            } }
+            (others(screen, &assigned))
         }
     }
 }
@@ -120,12 +125,26 @@ fn row(screen: &Screen<'_>, listed: &Listed, is_due: bool) -> Markup {
     }
 }
 
-fn others(screen: &Screen<'_>) -> Markup {
+/// The members and assigned desks that a search finds. Without a search, the plan shows them.
+fn assigned<'a>(screen: &'a Screen<'_>) -> Vec<(&'a str, &'a str)> {
+    let desks = screen.today.halls.iter().flat_map(|(_, desks)| desks);
+    let kept = desks.filter_map(|it| Some((it.kept_for.as_deref()?, it.desk.label.as_str())));
+    let found = kept.filter(|&(name, desk)| {
+        !screen.params.q.is_empty() && screen.search.matches(&[name, desk])
+    });
+    found.take(DUE_ROWS).collect()
+}
+
+fn others(screen: &Screen<'_>, assigned: &[(&str, &str)]) -> Markup {
     let locale = &screen.ctx.locale;
+    let others = screen.others.iter();
+    let others: Vec<_> = others
+        .filter(|it| assigned.iter().all(|(name, _)| *name != it.name))
+        .collect();
     html! {
-        @if !screen.others.is_empty() { section #today-others {
+        @if !others.is_empty() { section #today-others {
             h2 { (locale.t("today-others")) }
-            table.dense { tbody { @for person in &screen.others {
+            table.dense { tbody { @for person in others {
                 @let email = person.email.as_ref().map(ToString::to_string);
                 tr id=(person.id) {
                     th scope="row" { a.user-text href={ "/admin/users/" (person.id) } { (person.name) } " " span.fine { (email.as_deref().unwrap_or_default()) } }

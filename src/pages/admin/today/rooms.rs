@@ -62,6 +62,16 @@ fn percent(open: Interval, from: Instant, to: Instant) -> String {
 fn meeting(screen: &Screen<'_>, open: Interval, listed: &Listed) -> Markup {
     let details = &listed.shown.details;
     let (interval, name) = (details.booking.interval, occupant_name(screen.ctx, listed));
+    // An hour has room for initials only.
+    let words = name.split_whitespace();
+    let short: String = if interval.length_ms() < 2 * HOUR_MS {
+        words
+            .filter_map(|word| word.chars().next())
+            .take(2)
+            .collect()
+    } else {
+        words.take(1).collect()
+    };
     let label = format!(
         "{name}, {}",
         screen.ctx.locale.span(interval, &details.time_zone)
@@ -71,7 +81,7 @@ fn meeting(screen: &Screen<'_>, open: Interval, listed: &Listed) -> Markup {
         svg.meeting.dim[!listed.is_found_by(&screen.search)] x=(percent(open, open.starts(), interval.starts())) width=(percent(open, interval.starts(), interval.ends())) role="img" {
             title { (label) }
             rect width="100%" height="100%" {}
-            text x="4" y="50%" { (name) }
+            text x="3" y="50%" { (short) }
         }
     }
 }
