@@ -77,7 +77,6 @@ time-zone-change-why = Noch wurde nichts gespeichert. Bestehende Buchungen und S
 time-zone-change-example = Die Buchung für { $before } wird zum Beispiel als { $after } angezeigt.
 time-zone-change-confirm = Zeitzone ändern und speichern
 space-rules = Buchungsregeln
-space-rules-hint = Leer bedeutet kein Limit. Buchen ist höchstens 366 Tage im Voraus möglich.
 stranded = { $count ->
     [one] { $count } Buchung liegt an einem Schließtag oder außerhalb der Öffnungszeiten
    *[other] { $count } Buchungen liegen an Schließtagen oder außerhalb der Öffnungszeiten

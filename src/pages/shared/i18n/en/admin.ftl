@@ -77,7 +77,6 @@ time-zone-change-why = Nothing has been saved yet. Existing bookings and blocks 
 time-zone-change-example = For example, the booking for { $before } will show as { $after }.
 time-zone-change-confirm = Change time zone and save
 space-rules = Booking rules
-space-rules-hint = Leave blank for no limit. The booking window is at most 366 days.
 stranded = { $count ->
     [one] 1 booking falls on a closed day or outside opening hours
    *[other] { $count } bookings fall on closed days or outside opening hours

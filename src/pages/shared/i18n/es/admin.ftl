@@ -77,7 +77,6 @@ time-zone-change-why = Aún no se ha guardado nada. Las reservas y los bloqueos 
 time-zone-change-example = Por ejemplo, la reserva del { $before } aparecerá como { $after }.
 time-zone-change-confirm = Cambiar zona horaria y guardar
 space-rules = Normas de reserva
-space-rules-hint = Déjelo en blanco para no poner límite. La antelación máxima es de 366 días.
 stranded = { $count ->
     [one] { $count } reserva cae en un día de cierre o fuera del horario de apertura
    *[other] { $count } reservas caen en días de cierre o fuera del horario de apertura

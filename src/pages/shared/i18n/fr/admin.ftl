@@ -77,7 +77,6 @@ time-zone-change-why = Rien n’a encore été enregistré. Les réservations et
 time-zone-change-example = Par exemple, la réservation du { $before } s’affichera ainsi : { $after }.
 time-zone-change-confirm = Changer de fuseau et enregistrer
 space-rules = Règles de réservation
-space-rules-hint = Laissez vide pour ne pas fixer de limite. On peut réserver au plus 366 jours à l’avance.
 stranded = { $count ->
     [one] { $count } réservation tombe un jour de fermeture ou hors des heures d’ouverture
    *[other] { $count } réservations tombent un jour de fermeture ou hors des heures d’ouverture
