@@ -203,6 +203,12 @@ export async function cluster(...words) {
   return stdout;
 }
 
+/** Adds the large example, though other journeys have registered accounts. */
+export async function addLargeExample() {
+  const binary = env("MESTO_BIN", `${env("CARGO_TARGET_DIR", "target")}/release/mesto`);
+  await run(binary, ["demo", "--large", "--force", "--config", `${env("MESTO_DATA", "data")}/cluster.toml`], { timeout: 180000 });
+}
+
 /** Kills node N this very moment; the script waits until it is gone, by when another may lead. */
 export function kill(number) {
   const pid = readFileSync(`${env("MESTO_DATA", "data")}/run/node-${number}.pid`, "utf8");

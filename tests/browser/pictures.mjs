@@ -1,7 +1,7 @@
 // Takes the pictures of docs/pictures from the example space. scripts/pictures runs it.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
-import { ADMIN, MEMBER, api, clean, cluster, day, person, plan, prepare, signIn, somebody, token, travel } from "./lib.mjs";
+import { ADMIN, MEMBER, addLargeExample, api, clean, day, person, plan, prepare, signIn, somebody, token, travel } from "./lib.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -89,7 +89,7 @@ const { error } = await travel("pictures", async () => {
   await pickDesk(phone);
   await save(phone, "phone");
 
-  await cluster("up", "--large");
+  await addLargeExample();
   for (const [language, suffix] of [["en", ""], ["ru", ".ru"]]) {
     const admin = await person({ language });
     await admin.setViewportSize({ width: 1366, height: 800 });

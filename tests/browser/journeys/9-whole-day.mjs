@@ -95,6 +95,7 @@ export const alone = {
     await desk.locator("#today-expected button.main").click();
     await desk.locator(".toast", { hasText: "checked in" }).waitFor();
     await looked(desk, desktop, "day-today");
+    await desk.fill("#today-search [name=q]", "Planning");
     await desk.locator(`[id="${room.split("/").pop()}"] a.danger`).click();
     await desk.fill("[name=reason]", "The heating has failed");
     await desk.click("button.danger");

@@ -1,6 +1,6 @@
 // Daily work in a space of a real size, with every click counted. It adds a space to the shared cluster, so it comes last.
 import assert from "node:assert/strict";
-import { ADMIN, MEMBER, api, clean, cluster, kill, leader, looked, person, pictured, report, signIn, token } from "../lib.mjs";
+import { ADMIN, MEMBER, addLargeExample, api, clean, cluster, kill, leader, looked, person, pictured, report, signIn, token } from "../lib.mjs";
 
 const SCREEN = { width: 1366, height: 800 };
 const PHONE = { width: 390, height: 844 };
@@ -37,12 +37,14 @@ const toast = (page, text) => page.locator(".toast", { hasText: text });
 
 export const alone = {
   async "the example is added"() {
-    await cluster("up", "--large");
+    await addLargeExample();
     const { halls } = await api("GET", "/spaces/foundry", { token: await token(MEMBER) });
     assert.equal(halls.flatMap(({ desks }) => desks).length, 205);
   },
 
   async "people are found, changed and booked for in a few clicks"() {
+    // How much of his hours is left depends on the date.
+    await api("PATCH", "/admin/users/farid.fischer@foundry.example", { token: await token(ADMIN), body: { plan: "Unlimited" } });
     const page = await open(ADMIN);
     await page.goto("/admin/settings");
     await counted("opening a member", 2, (click) => findMember(page, click, "fis", "Farid Fischer"));
