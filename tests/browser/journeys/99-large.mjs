@@ -64,8 +64,8 @@ export const alone = {
       assert.equal(new URL(page.url()).searchParams.get("date"), tuesday);
     });
 
-    const without = async () => (await api("GET", "/admin/users?plan=none&limit=100", { token: await token(ADMIN) })).items.length;
-    const before = await without();
+    const onPlan = async () => (await api("GET", "/admin/users?plan=Flex%20100&limit=100", { token: await token(ADMIN) })).items.length;
+    const before = await onPlan();
     await counted("changing the plan of 50 members", 6, async (click) => {
       await click(page.locator(".sections a", { hasText: "People" }));
       assert.ok(await onFirstScreen(page.locator(".directory tbody tr").nth(14)), "15 members are on the first screen");
@@ -77,10 +77,10 @@ export const alone = {
       await click(page.getByRole("button", { name: "No plan" }));
       await toast(page, "for 50 people").waitFor();
     });
-    assert.equal(await without(), before + 50);
+    assert.equal(await onPlan(), before - 50);
     await page.getByRole("button", { name: "Undo" }).click();
     await toast(page, "restored").waitFor();
-    assert.equal(await without(), before);
+    assert.equal(await onPlan(), before);
     clean(page);
   },
 
