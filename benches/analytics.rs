@@ -33,6 +33,7 @@ impl Year {
         let mut key = [0; 16];
         key[..8].copy_from_slice(&self.index.to_be_bytes());
         let envelope = Envelope {
+            month: Default::default(),
             dedup: DedupKey::Node(key),
             fingerprint: Fingerprint::of(&[]),
             actor: if matches!(command, Command::RegisterUser { .. }) {
@@ -164,7 +165,11 @@ impl Year {
                     desk: *desk,
                     interval: interval.expect("in order"),
                     slots: 4,
-                    local: LocalStart { date, minute: 600 },
+                    local: LocalStart {
+                        date,
+                        minute: 600,
+                        clock_change: Default::default(),
+                    },
                 };
                 rows.extend(desks.iter().zip(&users).map(row));
             }

@@ -154,6 +154,7 @@ impl Space {
         key[..8].copy_from_slice(&self.index.to_le_bytes());
         let fingerprint = Fingerprint::from_bytes(key);
         Envelope {
+            month: Default::default(),
             dedup: DedupKey::Node(key),
             fingerprint,
             actor,
@@ -216,6 +217,7 @@ fn local() -> LocalStart {
     LocalStart {
         date: LocalDate::new(2026, 1, 1).expect("a date"),
         minute: 600,
+        clock_change: Default::default(),
     }
 }
 

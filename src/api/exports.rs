@@ -1,4 +1,4 @@
-//! The endpoint that exports members, desks, bookings and usage as CSV or XLSX.
+//! The endpoint that exports members, desks, bookings, usage and the statement as CSV or XLSX.
 
 use std::sync::Arc;
 
@@ -74,17 +74,18 @@ fn date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> {
 
 /// Export a list
 ///
-/// Members, desks, bookings or usage as a file for a spreadsheet, with names rather than ids. The first three can be imported again.
-/// Times are each space's local time. Cancelled bookings and no-shows are left out.
+/// Members, desks, bookings, usage or a month's statement as a file for a spreadsheet, with names rather than ids. The first three can be imported again.
+/// Times are each space's local time. Cancelled bookings and no-shows are left out. The statement is for invoicing: it has one line
+/// for each plan, allowance and pass, in hours and days.
 #[utoipa::path(get, path = "/api/v1/admin/exports/{list}", tag = "admin", operation_id = "export_list",
     params(
-        ("list" = String, Path, description = "`members`, `desks`, `bookings` or `usage`", pattern = "^(members|desks|bookings|usage)$"),
+        ("list" = String, Path, description = "`members`, `desks`, `bookings`, `usage` or `statement`", pattern = "^(members|desks|bookings|usage|statement)$"),
         ("format" = Option<String>, Query, description = "`csv` (the default) or `xlsx`", pattern = "^(csv|xlsx)$"),
         ("separator" = Option<String>, Query, description = "Of a CSV file: `comma` (the default) or `semicolon`", pattern = "^(comma|semicolon)$"),
-        ("space" = Option<String>, Query, description = "Only this space, by id or slug; ignored for members", min_length = 1),
+        ("space" = Option<String>, Query, description = "Only this space, by id or slug; ignored for members and the statement", min_length = 1),
         ("from" = Option<String>, Query, description = "Bookings that start on this local date or later", format = Date),
         ("until" = Option<String>, Query, description = "Bookings that start on this local date or earlier", format = Date),
-        ("month" = Option<String>, Query, description = "The month of usage, `YYYY-MM`; the current one if left out", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),
+        ("month" = Option<String>, Query, description = "The month of usage or of the statement, `YYYY-MM`; the current one if left out", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),
     ),
     responses((status = 200, description = "The file", content(
         (String = "text/csv"),
@@ -99,7 +100,7 @@ pub(crate) async fn download(
     let unknown = || {
         Problem::new(
             Code::NotFound,
-            "members, desks, bookings and usage can be exported",
+            "members, desks, bookings, usage and statement can be exported",
         )
     };
     let subject = Subject::from_name(&list).ok_or_else(unknown)?;

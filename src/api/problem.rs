@@ -151,6 +151,10 @@ codes! {
     ZoneInUse = "zone_in_use", CONFLICT, false, "The zone still has desks";
     PlanNameTaken = "plan_name_taken", CONFLICT, false, "Another membership plan has this name";
     PlanInUse = "plan_in_use", CONFLICT, false, "The membership plan still has members";
+    TeamsOnly = "teams_only", CONFLICT, false, "This zone is kept for other teams";
+    TeamNameTaken = "team_name_taken", CONFLICT, false, "Another team has this name";
+    TeamInUse = "team_in_use", CONFLICT, false, "The team still has members";
+    AlreadyInTeam = "already_in_team", CONFLICT, false, "The user is in a team already";
     PasswordsOff = "passwords_off", FORBIDDEN, false, "Passwords are turned off";
     MailOff = "mail_off", CONFLICT, false, "The cluster sends no email";
     ProviderNeeded = "provider_needed", CONFLICT, false, "Passwords can be off only while there is an identity provider";

@@ -76,7 +76,10 @@ pub(super) fn members(refusal: &Refusal) -> Map<String, Value> {
     let said = match refusal {
         Refusal::VersionMismatch { current } => json!({"current_version": current}),
         Refusal::Full { max } => json!({"max": max}),
-        Refusal::PlanInUse { members } => json!({"members": members}),
+        Refusal::PlanInUse { members } | Refusal::TeamInUse { members } => {
+            json!({"members": members})
+        }
+        Refusal::PlanIsDefault => json!({"members": 0, "is_default": true}),
         Refusal::QuotaExceeded(quota) => json!({"quota": quota_json(quota)}),
         Refusal::UserAlreadyBooked { booking } => json!({"booking": booking.to_string()}),
         Refusal::SlotTaken { taken } => json!({"taken": span_json(*taken)}),
@@ -140,7 +143,11 @@ pub(super) fn code(refusal: &Refusal) -> Code {
         Refusal::DeskAssigned => Code::DeskAssigned,
         Refusal::DeskNotAssigned => Code::DeskNotAssigned,
         Refusal::PlanNameTaken => Code::PlanNameTaken,
-        Refusal::PlanInUse { .. } => Code::PlanInUse,
+        Refusal::PlanInUse { .. } | Refusal::PlanIsDefault => Code::PlanInUse,
+        Refusal::TeamsOnly => Code::TeamsOnly,
+        Refusal::TeamNameTaken => Code::TeamNameTaken,
+        Refusal::TeamInUse { .. } => Code::TeamInUse,
+        Refusal::AlreadyInTeam => Code::AlreadyInTeam,
         Refusal::PasswordsOff => Code::PasswordsOff,
         Refusal::ProviderNeeded => Code::ProviderNeeded,
         Refusal::SlotTaken { .. } => Code::SlotTaken,
@@ -236,6 +243,16 @@ fn quota_json(quota: &Quota) -> Value {
         Quota::Guests { max } => json!({"kind": "guests", "max": max}),
         Quota::HoursPerWeek { max } => json!({"kind": "hours_per_week", "max": max}),
         Quota::HoursPerMonth { max } => json!({"kind": "hours_per_month", "max": max}),
+        Quota::Allowance {
+            kind,
+            month,
+            unit,
+            max,
+            left,
+        } => json!({
+            "kind": "allowance", "max": max, "unit": unit.name(), "desk_kind": kind.name(), "month": month.to_string(),
+            "left_days": left.days, "left_minutes": left.minutes,
+        }),
     }
 }
 
@@ -284,6 +301,11 @@ mod tests {
             Refusal::DeskNotAssigned,
             Refusal::PlanNameTaken,
             Refusal::PlanInUse { members: 1 },
+            Refusal::PlanIsDefault,
+            Refusal::TeamsOnly,
+            Refusal::TeamNameTaken,
+            Refusal::TeamInUse { members: 1 },
+            Refusal::AlreadyInTeam,
             Refusal::PasswordsOff,
             Refusal::ProviderNeeded,
             Refusal::SlotTaken { taken },

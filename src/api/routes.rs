@@ -49,6 +49,15 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(accounts::me::change_password))
         .routes(routes!(accounts::me::export))
         .routes(routes!(memberships::plans::mine))
+        .routes(routes!(memberships::my_team::show))
+        .routes(routes!(memberships::my_team::bookings))
+        .routes(routes!(memberships::my_team::remove_member))
+        .routes(routes!(
+            memberships::my_team::invite,
+            memberships::my_team::invitations
+        ))
+        .routes(routes!(memberships::my_team::accept))
+        .routes(routes!(memberships::my_team::delete_invitation))
         .routes(routes!(memberships::assignments::mine))
         .routes(routes!(bookings::feeds::open, bookings::feeds::close))
         .routes(routes!(bookings::feeds::mine))
@@ -135,6 +144,20 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
             memberships::plans::change,
             memberships::plans::delete
         ))
+        .routes(routes!(
+            memberships::teams::create,
+            memberships::teams::list
+        ))
+        .routes(routes!(
+            memberships::teams::show,
+            memberships::teams::change,
+            memberships::teams::delete
+        ))
+        .routes(routes!(
+            memberships::passes::give,
+            memberships::passes::list
+        ))
+        .routes(routes!(memberships::passes::remove))
         .routes(routes!(memberships::usage::show))
         .routes(routes!(crate::exports::download))
         .routes(routes!(bookings::feeds::of_desk))

@@ -6,11 +6,12 @@ use crate::{
     accounts::{
         account::{Role, User, UserStatus},
         invite::Invite,
+        unproven::is_stranger,
     },
     bookings::{booking::Booking, judge::only_shrinks},
     command::Actor,
     format,
-    ids::{BookingId, DeskId, SpaceId, UserId},
+    ids::{BookingId, DeskId, SpaceId, TeamId, UserId},
     instant::{Instant, Interval},
     keys,
     reply::{Kind, Refusal},
@@ -187,6 +188,36 @@ pub(crate) fn account_booked_for(
     }
     check_verified(store, actor, &account)?;
     Ok(account)
+}
+
+/// As [`account_booked_for`], for a new booking or series, which a team's manager may also make for its members.
+pub(crate) fn account_to_seat(
+    store: &dyn Store,
+    actor: Actor,
+    for_user: Option<UserId>,
+    desk: DeskId,
+) -> Result<User, Refusal> {
+    account_booked_for(store, actor, for_user, desk).or_else(|refusal| {
+        let team = managed_team(store, actor).filter(|_| refusal == Refusal::Forbidden);
+        let member = for_user.and_then(|id| keys::USER.get(store, id));
+        let member = member.filter(|it| team.is_some() && it.team() == team && it.is_active());
+        let member = member.ok_or(refusal)?;
+        // A manager vouches for nobody.
+        if is_stranger(store, &member) {
+            return Err(Refusal::EmailUnverified);
+        }
+        Ok(member)
+    })
+}
+
+/// The team that the caller manages. A manager who must still verify their address manages none.
+#[must_use]
+pub fn managed_team(store: &dyn Store, actor: Actor) -> Option<TeamId> {
+    let Actor::Member(id) = actor else {
+        return None;
+    };
+    let user = keys::USER.get(store, id)?;
+    user.managed_team().filter(|_| !is_stranger(store, &user))
 }
 
 /// As [`user_booked_for`], for the host of a guest. Staff can name [`UserId::NOBODY`] for a guest without a host.

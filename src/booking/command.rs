@@ -64,6 +64,9 @@ pub struct Envelope {
     pub fingerprint: Fingerprint,
     pub actor: Actor,
     pub command: Command,
+    /// The current month, with a command that [changes terms](Command::changes_terms): the latest that has begun in any space. Earlier
+    /// months keep their terms. Without it, the month in UTC counts.
+    pub month: Added<8, crate::statistics::Month>,
     /// The source of the secrets that the caller is shown, if a retry must show them again. The draw of the attempt that is decided
     /// is stored with the reply, and returned to every other attempt.
     #[serde(skip)]
@@ -101,6 +104,23 @@ impl Envelope {
 }
 
 impl Command {
+    /// Whether it can change a member's [terms](crate::memberships::terms).
+    #[must_use]
+    pub fn changes_terms(&self) -> bool {
+        matches!(
+            self,
+            Command::Membership { .. }
+                | Command::ChangeUser { .. }
+                | Command::DeleteUser { .. }
+                | Command::Sso { .. }
+                | Command::Access(AccessCommand::ChangeSettings { .. })
+                | Command::Import {
+                    batch: Batch::Members { .. },
+                    ..
+                }
+        )
+    }
+
     /// Whether any envelope with this command can be [read](Envelope::is_readable).
     #[must_use]
     pub fn fits(&self) -> bool {
@@ -109,6 +129,10 @@ impl Command {
             fingerprint: Fingerprint([0; 16]),
             actor: Actor::Member(UserId::from_number(u64::MAX)),
             command: self.clone(),
+            month: Added(
+                self.changes_terms()
+                    .then_some(crate::statistics::Month::LAST),
+            ),
             draw: None,
         };
         Envelope::is_readable(&envelope.encode())
@@ -229,6 +253,14 @@ pub struct Placement {
     pub week: Interval,
     /// The local start time.
     pub local: LocalStart,
+}
+
+impl Placement {
+    /// The local month in which it starts.
+    #[must_use]
+    pub fn month(&self) -> crate::statistics::Month {
+        crate::statistics::Month::of(self.local.date)
+    }
 }
 
 /// An interval that lies on the grid.

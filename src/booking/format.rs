@@ -31,6 +31,7 @@
 //! | 8 | a session from a provider ends after a set time; API tokens and feeds can lapse with it |
 //! | 8 | phone numbers and staff notes; changing an account's address; the front desk's access to members |
 //! | 8 | staff can undo a check-in and a booking that they have just made |
+//! | 8 | allowances, passes, teams, the next plan and the default plan; the clock change within a booking; charging no-shows |
 
 use std::cell::Cell;
 
@@ -63,6 +64,8 @@ pub mod since {
     pub const SELF_REPAIR: u32 = 8;
     /// The setting that lets the front desk search members.
     pub const FRONT_DESK_SEARCH: u32 = 8;
+    /// Allowances, passes, teams and the default plan.
+    pub const ALLOWANCES: u32 = 8;
 }
 
 macro_rules! gates {
@@ -129,6 +132,8 @@ gates! {
     has_phone_numbers = 8;
     /// Whether members and staff can change an address, so that a password reset must end what the former one could do.
     changes_addresses = 8;
+    /// Whether bookings are charged to allowances, and former plans and teams are remembered.
+    has_allowances = 8;
 }
 
 thread_local! {

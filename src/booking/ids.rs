@@ -146,6 +146,21 @@ id!(
     "pln_"
 );
 id!(
+    /// A team: `tem_…`.
+    TeamId,
+    "tem_"
+);
+id!(
+    /// An invitation to a team: `tin_…`.
+    TeamInvitationId,
+    "tin_"
+);
+id!(
+    /// A pass: `pas_…`.
+    PassId,
+    "pas_"
+);
+id!(
     /// An identity provider: `idp_…`.
     ProviderId,
     "idp_"

@@ -135,6 +135,22 @@ pub enum Invalid {
     HoursPerMonth,
     #[error("the domains and mappings of a provider take at most 6000 bytes together; remove some")]
     ProviderSize,
+    #[error("an allowance has an amount of 0 to 999999, or null for no limit")]
+    AllowanceAmount,
+    #[error("two allowances are for the same kind; one without `kinds` is for all kinds")]
+    AllowanceKinds,
+    #[error("an allowance is for a kind that the plan's `kinds` leave out")]
+    AllowanceOutsidePlan,
+    #[error("a pass has an amount of 1 to 999999, or null for no limit")]
+    PassAmount,
+    #[error("that date has passed")]
+    PassExpiry,
+    #[error("a team has at most 50 zones")]
+    TeamZones,
+    #[error("only a member of a team can manage it")]
+    ManagerWithoutTeam,
+    #[error("a next plan begins on the first of a month that has not begun")]
+    NextPlanFrom,
 }
 
 impl Invalid {
@@ -169,7 +185,14 @@ impl Invalid {
             Invalid::BlockLength | Invalid::BulkCancelLength => "ends_at",
             Invalid::FloorDesks | Invalid::BulkCancelDesks => "desks",
             Invalid::Domains | Invalid::ProviderSize => "domains",
-            Invalid::PlanPlaces => "zones",
+            Invalid::PlanPlaces | Invalid::TeamZones => "zones",
+            Invalid::AllowanceAmount | Invalid::AllowanceKinds | Invalid::AllowanceOutsidePlan => {
+                "allowances"
+            }
+            Invalid::PassAmount => "amount",
+            Invalid::PassExpiry => "expires_on",
+            Invalid::ManagerWithoutTeam => "manages_team",
+            Invalid::NextPlanFrom => "next_plan",
             Invalid::HoursPerMonth => "hours_per_month",
             Invalid::InviteTtl | Invalid::ApiTokenTtl => "expires_in_days",
             Invalid::Scopes => "scopes",

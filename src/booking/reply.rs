@@ -17,12 +17,20 @@ use crate::{
         BookingId, DeskId, HallId, KeyId, MessageId, SessionId, SpaceId, UserId, WaitId, ZoneId,
     },
     instant::{Instant, Interval},
-    memberships::plan::MembershipPlan,
+    memberships::{
+        allowance::Unit,
+        pass::Pass,
+        plan::MembershipPlan,
+        settlement::Left,
+        team::{Team, TeamInvitation},
+    },
     settings::Settings,
     spaces::{
         block::{Block, InTheWay},
+        desk_kind::DeskKind,
         removal::RemovalState,
     },
+    statistics::Month,
     text::Reason,
     webhooks::Webhook,
 };
@@ -172,6 +180,10 @@ pub enum Outcome {
     Batch(crate::imports::BatchOutcome),
     /// The identity provider as it is now.
     Provider(Box<crate::accounts::sso::Provider>),
+    /// The team as it is now.
+    Team(Team),
+    TeamInvitation(TeamInvitation),
+    Pass(Pass),
 }
 
 /// The reason why a command was refused. Variants are in order of precedence: if several apply, the first is returned. New
@@ -437,6 +449,17 @@ pub enum Refusal {
     PasswordsOff,
     #[error("passwords can be off only while there is an identity provider")]
     ProviderNeeded,
+    /// Comes after [`Self::NotInPlan`].
+    #[error("this zone is kept for other teams")]
+    TeamsOnly,
+    #[error("another team has this name")]
+    TeamNameTaken,
+    #[error("the team still has members ({members}); remove them first")]
+    TeamInUse { members: u32 },
+    #[error("the user is in a team already")]
+    AlreadyInTeam,
+    #[error("this is the default plan; choose another one or none in the settings first")]
+    PlanIsDefault,
 }
 
 impl Refusal {
@@ -453,7 +476,10 @@ impl Refusal {
     pub(crate) fn is_about_the_user(&self) -> bool {
         matches!(
             self,
-            Refusal::NotInPlan | Refusal::QuotaExceeded(_) | Refusal::UserAlreadyBooked { .. }
+            Refusal::NotInPlan
+                | Refusal::TeamsOnly
+                | Refusal::QuotaExceeded(_)
+                | Refusal::UserAlreadyBooked { .. }
         )
     }
 
@@ -492,7 +518,11 @@ impl Refusal {
             Refusal::DeskAssigned => "desk_assigned",
             Refusal::DeskNotAssigned => "desk_not_assigned",
             Refusal::PlanNameTaken => "plan_name_taken",
-            Refusal::PlanInUse { .. } => "plan_in_use",
+            Refusal::PlanInUse { .. } | Refusal::PlanIsDefault => "plan_in_use",
+            Refusal::TeamsOnly => "teams_only",
+            Refusal::TeamNameTaken => "team_name_taken",
+            Refusal::TeamInUse { .. } => "team_in_use",
+            Refusal::AlreadyInTeam => "already_in_team",
             Refusal::PasswordsOff => "passwords_off",
             Refusal::ProviderNeeded => "provider_needed",
             Refusal::SlotTaken { .. } => "slot_taken",
@@ -558,12 +588,16 @@ pub enum Kind {
     Message,
     MembershipPlan,
     Provider,
+    Team,
+    Pass,
 }
 
 impl std::fmt::Display for Kind {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(match self {
             Kind::User => "user",
+            Kind::Team => "team",
+            Kind::Pass => "pass",
             Kind::MembershipPlan => "membership plan",
             Kind::Provider => "identity provider",
             Kind::Session => "session",
@@ -597,12 +631,23 @@ pub enum Quota {
     Guests { max: u16 },
     /// Hours in a local month, by the user's membership plan.
     HoursPerMonth { max: u16 },
+    /// The allowances of the user's plan, team and passes.
+    Allowance {
+        kind: DeskKind,
+        month: Month,
+        /// The unit and the amount of the first allowance for the kind.
+        unit: Unit,
+        max: u32,
+        /// All that is left for the kind on the booking's date.
+        left: Left,
+    },
 }
 
 impl Quota {
     fn set_by(self) -> &'static str {
         match self {
             Quota::HoursPerMonth { .. } => "membership plan",
+            Quota::Allowance { .. } => "membership",
             _ => "space",
         }
     }
@@ -615,6 +660,15 @@ impl std::fmt::Display for Quota {
             Quota::HoursPerWeek { max } => write!(f, "{max} hours a week"),
             Quota::Guests { max } => write!(f, "{max} open bookings for guests"),
             Quota::HoursPerMonth { max } => write!(f, "{max} hours a month"),
+            Quota::Allowance {
+                kind, month, left, ..
+            } => {
+                let (kind, Left { days, minutes }) = (kind.name(), left);
+                write!(
+                    f,
+                    "left for the kind {kind} in {month} are {days} days and {minutes} minutes"
+                )
+            }
         }
     }
 }

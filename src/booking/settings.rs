@@ -5,6 +5,7 @@
 pub use crate::accounts::language::Language;
 use crate::{
     format::Added,
+    ids::MembershipPlanId,
     reply::Invalid,
     text::{Email, MailDomain},
 };
@@ -37,6 +38,8 @@ pub struct Settings {
     pub anonymize_after_days: Added<7, u16>,
     /// Set if the front desk may search all members and open their pages.
     pub front_desk_sees_members: Added<8, ()>,
+    /// The plan of every user who has none.
+    pub default_plan: Added<8, MembershipPlanId>,
 }
 
 /// A change of how long personal data is kept. A `None` leaves its setting unchanged.
@@ -70,6 +73,7 @@ impl Default for Settings {
             guest_retention_days: Added(None),
             anonymize_after_days: Added(None),
             front_desk_sees_members: Added(None),
+            default_plan: Added(None),
         }
     }
 }

@@ -8,7 +8,7 @@
 
 use crate::{
     bookings::booking::Booking,
-    instant::{HOUR_MS, MINUTE_MS},
+    instant::{HOUR_MS, Instant, MINUTE_MS},
     spaces::calendar::LocalDate,
 };
 use serde::{Deserialize, Serialize};
@@ -30,10 +30,21 @@ pub struct Month(u32);
 pub struct MonthError;
 
 impl Month {
+    /// It comes after every month of the calendar.
+    pub const LAST: Month = Month(u32::MAX);
+
     /// The month in which a date lies.
     #[must_use]
     pub fn of(date: LocalDate) -> Month {
         Month(u32::from(date.year() - 1970) * 12 + u32::from(date.month()) - 1)
+    }
+
+    /// The month that it is in UTC.
+    #[must_use]
+    pub fn in_utc_at(moment: Instant) -> Month {
+        let epoch = LocalDate::new(1970, 1, 1).ok();
+        let date = epoch.and_then(|it| it.plus_days(moment.day().number()));
+        date.map_or(Month::LAST, Month::of)
     }
 
     /// Months since January 1970.
@@ -51,6 +62,11 @@ impl Month {
     #[must_use]
     pub const fn next(self) -> Month {
         Month(self.0.saturating_add(1))
+    }
+
+    #[must_use]
+    pub fn previous(self) -> Option<Month> {
+        self.0.checked_sub(1).map(Month)
     }
 
     /// Its dates, in order.

@@ -13,7 +13,7 @@
 use crate::{
     codec,
     command::{Actor, Command},
-    format::Added,
+    format::{self, Added},
     ids::{MessageId, SpaceId, UserId, WebhookId},
     instant::{DAY_MS, HOUR_MS, Instant},
     ledger::{Event, EventKind},
@@ -38,7 +38,7 @@ pub const MAX_REDELIVERIES: usize = 16;
 pub const MAX_URL_BYTES: usize = 512;
 
 /// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are stored.
-const KINDS: [&str; 19] = [
+const KINDS: [&str; 24] = [
     "booked",
     "moved",
     "cancelled",
@@ -58,12 +58,29 @@ const KINDS: [&str; 19] = [
     "hold_confirmed",
     "hold_expired",
     "reminder_due",
+    "plan_set",
+    "next_plan_set",
+    "team_set",
+    "pass_given",
+    "pass_removed",
 ];
 
 /// A non-empty set of event kinds that a webhook can subscribe to.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "u32", into = "u32")]
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(try_from = "u32")]
 pub struct Kinds(u32);
+
+/// How many of [`KINDS`] are about a space. The others are about memberships, and came with them.
+const OF_SPACES: usize = 19;
+
+impl Serialize for Kinds {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if self.0 >> OF_SPACES != 0 {
+            format::require(format::since::ALLOWANCES);
+        }
+        self.0.serialize(serializer)
+    }
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not kinds of events that a webhook can be told of")]
@@ -105,16 +122,15 @@ impl TryFrom<u32> for Kinds {
     type Error = KindsError;
 
     fn try_from(bits: u32) -> Result<Kinds, KindsError> {
-        if bits == 0 || bits >= 1 << KINDS.len() {
+        let known = if format::has(format::since::ALLOWANCES) {
+            KINDS.len()
+        } else {
+            OF_SPACES
+        };
+        if bits == 0 || bits >= 1 << known {
             return Err(KindsError);
         }
         Ok(Kinds(bits))
-    }
-}
-
-impl From<Kinds> for u32 {
-    fn from(kinds: Kinds) -> u32 {
-        kinds.0
     }
 }
 
@@ -429,10 +445,11 @@ impl Webhook {
         if let EventKind::Webhook(it) = event.kind {
             return it.webhook == self.id && it.what == WebhookAction::Pinged;
         }
-        let Some(space) = event.space else {
-            return false;
-        };
         let name = event.kind.name();
+        let Some(space) = event.space else {
+            // Events about memberships go only to a webhook that names them.
+            return self.kinds.is_some_and(|kinds| kinds.contains(name));
+        };
         KINDS.contains(&name)
             && self.space.is_none_or(|own| own == space)
             && self.kinds.is_none_or(|kinds| kinds.contains(name))

@@ -132,6 +132,7 @@ mod tests {
                 expected_revision: None,
             };
             let envelope = Envelope {
+                month: Default::default(),
                 dedup: DedupKey::Node([index; 16]),
                 fingerprint: Fingerprint::of(&[]),
                 actor: Actor::Operator,

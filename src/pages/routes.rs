@@ -99,8 +99,26 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
             "/desks/{desk}/check-in",
             get(bookings::check_in::at_desk).post(bookings::check_in::by_code),
         )
-        // The membership plan and assigned desks.
+        // The membership plan, the team and assigned desks.
         .route("/membership", get(memberships::show))
+        .route("/team", get(memberships::team::show))
+        .route("/team/invitations", post(memberships::team::invite))
+        .route(
+            "/team/invitations/{id}/accept",
+            post(memberships::team::accept),
+        )
+        .route(
+            "/team/invitations/{id}/delete",
+            post(memberships::team::delete_invitation),
+        )
+        .route(
+            "/team/members/{user}/remove",
+            post(memberships::team::remove_member),
+        )
+        .route(
+            "/spaces/{space}/for-team",
+            get(memberships::team_booking::form).post(memberships::team_booking::create),
+        )
         .route("/desks/{desk}/release", post(memberships::desks::release))
         .route(
             "/desks/{desk}/take-back",

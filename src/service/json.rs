@@ -105,6 +105,26 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
             | Identity::ProviderDeleted { provider }
             | Identity::Linked { provider, .. },
         ) => json!({"provider": provider.to_string()}),
+        EventKind::Identity(Identity::NextPlanSet { plan, from, .. }) => {
+            json!({"plan": plan.map(|it| it.to_string()), "from": from.map(|it| format!("{it}-01"))})
+        }
+        EventKind::Identity(Identity::TeamSaved { team } | Identity::TeamDeleted { team }) => {
+            json!({"team": team.to_string()})
+        }
+        EventKind::Identity(Identity::TeamSet {
+            team, is_manager, ..
+        }) => {
+            json!({"team": team.map(|it| it.to_string()), "manages_team": is_manager})
+        }
+        EventKind::Identity(
+            Identity::TeamInvitationMade { team, invitation }
+            | Identity::TeamInvitationRemoved { team, invitation },
+        ) => {
+            json!({"team": team.to_string(), "invitation": invitation.to_string()})
+        }
+        EventKind::Identity(
+            Identity::PassGiven { pass, .. } | Identity::PassRemoved { pass, .. },
+        ) => json!({"pass": pass.to_string()}),
         EventKind::Identity(Identity::PlanSet { plan, .. }) => {
             json!({"plan": plan.map(|plan| plan.to_string())})
         }

@@ -107,6 +107,8 @@ pub struct Service {
     failures_by_address: RateLimiter,
     emails_by_account: RateLimiter,
     emails_by_address: RateLimiter,
+    /// By manager.
+    team_invitations: RateLimiter,
     mail_queue: Arc<MailQueue>,
     /// The outage that this node's mailer observes while the node leads.
     mail_outage: Mutex<Option<Outage>>,
@@ -183,6 +185,11 @@ impl Service {
             emails_by_account: RateLimiter::new(
                 limits.emails_per_account,
                 window_ms,
+                RATE_LIMITER_ENTRIES,
+            ),
+            team_invitations: RateLimiter::new(
+                limits::TEAM_INVITATIONS_PER_DAY,
+                mesto_booking::instant::DAY_MS,
                 RATE_LIMITER_ENTRIES,
             ),
             emails_by_address: RateLimiter::new(

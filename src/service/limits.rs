@@ -60,6 +60,8 @@ pub struct Limits {
 pub const OUTSIDE_HOURS_SCAN_MAX: usize = 10_000;
 /// How often the leader checks for due timers, in milliseconds. Without other writes, timers fire about this late.
 pub const TIMER_POLL_MS: u64 = 250;
+/// How many people one manager can invite to their team in a day, through one node.
+pub const TEAM_INVITATIONS_PER_DAY: u32 = 100;
 /// How often a command is sent again because more timers are due than one log entry fires.
 pub const CATCH_UP_TRIES: usize = 256;
 

@@ -93,6 +93,7 @@ impl Service {
                     dedup,
                     fingerprint,
                     actor,
+                    month: self.month_for(&command)?,
                     command,
                     draw,
                 };

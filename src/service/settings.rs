@@ -25,6 +25,8 @@ pub struct SettingsChange {
     pub refuse_common_passwords: Option<bool>,
     /// Whether the front desk may search all members.
     pub front_desk_sees_members: Option<bool>,
+    /// The plan of every user who has none, by id or name; or no such plan.
+    pub default_plan: Option<Option<String>>,
     /// How long personal data is kept.
     pub retention: RetentionChange,
     /// Only if the settings still have this version.
@@ -95,9 +97,20 @@ impl Service {
                 active => active.map(|()| Some(wanted))?,
             }
         };
+        let default_plan = match &change.default_plan {
+            Some(Some(name)) => Some(Some(
+                self.plan_for_user(admin, "/default_plan", name).await?,
+            )),
+            Some(None) => self
+                .switch(since::ALLOWANCES, Some(false))
+                .await?
+                .map(|_| None),
+            None => None,
+        };
         let command = AccessCommand::ChangeSettings {
             refuse_common_passwords: Added(refuse_common_passwords),
             retention: Added(retention),
+            default_plan: Added(default_plan),
             front_desk_sees_members: Added(front_desk_sees_members),
             registration: change.registration,
             verify_email: change.verify_email,

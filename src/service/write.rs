@@ -8,6 +8,7 @@
 //! A retry must get the first reply even if the command can no longer be built, for example because the booking has moved. So a
 //! use case that computes its command from the state calls [`Service::replay_or`] before it fails by itself.
 
+use mesto_booking::statistics::Month;
 use std::{fmt, time::Duration};
 
 use bytes::Bytes;
@@ -145,10 +146,21 @@ impl Service {
             dedup,
             fingerprint,
             actor,
+            month: self.month_for(&command)?,
             command,
             draw: None,
         };
         into_proposed(self.send(context, &envelope).await?)
+    }
+
+    /// See [`Envelope::month`].
+    pub(super) fn month_for(&self, command: &Command) -> Result<format::Added<8, Month>, Failure> {
+        if !command.changes_terms() || !format::has_allowances(self.replica.format()) {
+            return Ok(format::Added(None));
+        }
+        Ok(format::Added(
+            self.read_local(crate::memberships::latest_month)?.value,
+        ))
     }
 
     /// Proposes a command until it is decided. A stored refusal counts as a decision.

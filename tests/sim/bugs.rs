@@ -226,6 +226,7 @@ impl App for BadApp {
                 let noop = Envelope::decode(command).map(|envelope| {
                     let command = Command::Noop;
                     Envelope {
+                        month: Default::default(),
                         command,
                         ..envelope
                     }

@@ -44,9 +44,10 @@ pub(crate) struct UserQuery {
         ("email" = Option<String>, Query, description = "The beginning of the address; letter case does not count", min_length = 1, max_length = 254),
         ("q" = Option<String>, Query, description = "The start of any word of the name or the address; letter case and accents do not count. Several words must all match", max_length = 254),
         ("plan" = Option<String>, Query, description = "A membership plan's id or name, or `none`", min_length = 1),
+        ("team" = Option<String>, Query, description = "A team's id or name, or `none`", min_length = 1),
         Paging,
     ),
-    responses((status = 200, description = "A page of accounts", body = ListBody<UserBody>), (status = 404, description = "`not_found`: there is no such plan")))]
+    responses((status = 200, description = "A page of accounts", body = ListBody<UserBody>), (status = 404, description = "`not_found`: there is no such plan or team")))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     StaffMember(staff): StaffMember,
@@ -73,6 +74,7 @@ impl Parameters for UserQuery {
         ("email", false),
         ("q", false),
         ("plan", false),
+        ("team", false),
         ("cursor", false),
         ("limit", false),
     ];
@@ -97,7 +99,7 @@ impl Parameters for UserQuery {
         if words.chars().count() > PersonSearch::MAX_CHARS {
             return Err(bad_query("q", "it is longer than any name or address"));
         }
-        let plan = query.one("plan");
+        let (plan, team) = (query.one("plan"), query.one("team"));
         let PageOf { cursor, limit } = PageOf::<Cursor<UserCursor>>::take(query)?;
         Ok(Self {
             search: UserSearch {
@@ -108,6 +110,7 @@ impl Parameters for UserQuery {
                 },
                 words: PersonSearch::new(&words),
                 plan,
+                team,
             },
             after: cursor.map(|Cursor(after)| after),
             limit,
@@ -136,14 +139,14 @@ pub(crate) async fn show(
 
 /// Change an account
 ///
-/// Changes its role, status, membership plan and details in one step. Suspending an account closes its sessions; its bookings stay
+/// Changes its role, status, membership plan, team and details in one step. Suspending an account closes its sessions; its bookings stay
 /// unless `cancel_bookings` is set. A new address is not verified, links that went to the old one stop working, and the old one is
 /// told. Only the operator can change an administrator's address.
 #[utoipa::path(patch, path = "/api/v1/admin/users/{user}", tag = "admin", operation_id = "change_user", request_body = UserChangeRequest,
     params(("user" = String, Path, description = "The user's id or email address"), IfMatch),
     responses(
         (status = 200, description = "The account as it is now", body = UserBody),
-        (status = 403, description = "`email_unverified`: a plan for an address that must be verified first"),
+        (status = 403, description = "`email_unverified`: a plan or a team for an address that must be verified first"),
         (status = 409, description = "`email_taken`; `upgrade_pending`"),
         (status = 412, description = "`version_mismatch`"),
 ))]

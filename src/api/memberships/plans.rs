@@ -1,9 +1,10 @@
 //! Endpoints for membership plans, and for a member's own allowance.
 
+use super::MonthQuery;
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::{ids::MembershipPlanId, statistics::Month};
+use mesto_booking::ids::MembershipPlanId;
 
 use super::wire::plan::{
     AllowanceBody, MembershipPlanBody, MembershipPlanChange, NewMembershipPlan,
@@ -11,8 +12,8 @@ use super::wire::plan::{
 use crate::{
     App,
     extract::{
-        Administrator, IfMatch, Json, NoBody, NoParameters, PageOf, Paging, Parameters, PathText,
-        Query, RawQuery, SignedIn,
+        Administrator, IfMatch, Json, NoBody, NoParameters, PageOf, Paging, PathText, Query,
+        SignedIn,
     },
     problem::Problem,
     response::{JsonResponse, NoContent},
@@ -103,7 +104,7 @@ pub(crate) async fn change(
     params(("plan" = String, Path, description = "The plan's id or name")),
     responses(
         (status = 204, description = "The plan is deleted"),
-        (status = 409, description = "`plan_in_use` with `members`, the number of users who have it"),
+        (status = 409, description = "`plan_in_use` with `members`, the number of users who have it now or next; also for the default plan"),
 ))]
 pub(crate) async fn delete(
     State(app): State<Arc<App>>,
@@ -116,29 +117,18 @@ pub(crate) async fn delete(
     Ok(NoContent { index })
 }
 
-#[derive(Debug)]
-pub(crate) struct MonthQuery(Option<Month>);
-
-impl Parameters for MonthQuery {
-    const NAMES: &'static [(&'static str, bool)] = &[("month", false)];
-
-    fn take(query: &mut RawQuery) -> Result<Self, Problem> {
-        super::month(query).map(Self)
-    }
-}
-
 /// My membership plan
 ///
-/// With the time that is booked and the time that is left in a month.
+/// The plan of a month, with what is used and left of each allowance of the plan, the team and the passes.
 #[utoipa::path(get, path = "/api/v1/me/plan", tag = "me", operation_id = "show_my_plan",
-    params(("month" = Option<String>, Query, description = "`YYYY-MM`; the current month if left out", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$")),
+    params(MonthQuery),
     responses((status = 200, description = "The plan and what is left of it", body = AllowanceBody)))]
 pub(crate) async fn mine(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
     query: Query<MonthQuery>,
 ) -> Result<JsonResponse<AllowanceBody>, Problem> {
-    let month = query.value.0;
+    let month = query.value.month;
     let result = app.service.allowance(&caller, query.consistency, month);
     Ok(JsonResponse::ok(result.await?, |it| {
         AllowanceBody::show(&it)

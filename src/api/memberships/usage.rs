@@ -12,7 +12,7 @@ use mesto_booking::statistics::Month;
 use super::wire::usage::{MonthlyUsageBody, download};
 use crate::{
     App,
-    extract::{Administrator, Parameters, Query, RawQuery},
+    extract::{Administrator, Parameters, Query, RawQuery, bad_query},
     problem::Problem,
     reports::{
         analytics::{accepts_csv, csv_asked_for},
@@ -26,17 +26,27 @@ pub(crate) struct UsageQuery {
     month: Option<Month>,
     space: Option<String>,
     csv: Option<bool>,
+    by_team: bool,
 }
 
 impl Parameters for UsageQuery {
-    const NAMES: &'static [(&'static str, bool)] =
-        &[("month", false), ("space", false), ("format", false)];
+    const NAMES: &'static [(&'static str, bool)] = &[
+        ("month", false),
+        ("space", false),
+        ("format", false),
+        ("by", false),
+    ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
         Ok(Self {
             month: super::month(query)?,
             space: query.one("space"),
             csv: csv_asked_for(query)?,
+            by_team: match query.one("by").as_deref() {
+                None | Some("member") => false,
+                Some("team") => true,
+                Some(_) => return Err(bad_query("by", "it must be member or team")),
+            },
         })
     }
 }
@@ -44,11 +54,12 @@ impl Parameters for UsageQuery {
 /// Usage by member
 ///
 /// The minutes that each member has used in a local month, by kind, with guests apart. Cancelled bookings and no-shows do not count.
-/// With `format=csv` or `Accept: text/csv` the response is CSV.
+/// The JSON also has each member's team, days and overage. With `format=csv` or `Accept: text/csv` the response is CSV.
 #[utoipa::path(get, path = "/api/v1/admin/usage", tag = "admin", operation_id = "show_usage",
     params(
         ("month" = Option<String>, Query, description = "`YYYY-MM`; the current month if left out", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),
         ("space" = Option<String>, Query, description = "Only this space, by id or slug", min_length = 1),
+        ("by" = Option<String>, Query, description = "`team` adds the sums by team to the JSON; `member` if left out", pattern = "^(member|team)$"),
         ("format" = Option<String>, Query, description = "`json` or `csv`; by `Accept` if left out", pattern = "^(json|csv)$"),
     ),
     responses((status = 200, description = "The usage", content((MonthlyUsageBody = "application/json"), (String = "text/csv")))))]
@@ -58,7 +69,12 @@ pub(crate) async fn show(
     headers: HeaderMap,
     query: Query<UsageQuery>,
 ) -> Result<Response, Problem> {
-    let UsageQuery { month, space, csv } = query.value;
+    let UsageQuery {
+        month,
+        space,
+        csv,
+        by_team,
+    } = query.value;
     let result = app
         .service
         .usage(&admin, query.consistency, month, space.as_deref())
@@ -66,6 +82,6 @@ pub(crate) async fn show(
     Ok(if csv.unwrap_or_else(|| accepts_csv(&headers)) {
         download(&result, Dialect::Api).into_response()
     } else {
-        JsonResponse::ok(result, |usage| MonthlyUsageBody::show(&usage)).into_response()
+        JsonResponse::ok(result, |usage| MonthlyUsageBody::show(&usage, by_team)).into_response()
     })
 }

@@ -30,6 +30,7 @@ pub enum AccessCommand {
         refuse_common_passwords: Added<7, bool>,
         retention: Added<7, RetentionChange>,
         front_desk_sees_members: Added<8, bool>,
+        default_plan: Added<8, Option<crate::ids::MembershipPlanId>>,
     },
     /// Makes an invitation. Operator and admins.
     CreateInvite {

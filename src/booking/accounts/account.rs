@@ -5,6 +5,10 @@ use crate::{
     format::Added,
     ids::{KeyId, MembershipPlanId, ProviderId, SessionId, SpaceId, UserId},
     instant::Instant,
+    memberships::{
+        team::TeamMembership,
+        terms::{MembershipChange, NextPlan},
+    },
     secret::{KeySecret, PasswordHash, TokenHash},
     text::{ClientLabel, DisplayName, Email, Phone, StaffNote},
 };
@@ -58,7 +62,7 @@ pub struct User {
     /// `None` if not given, or erased.
     pub display_name: Option<DisplayName>,
     pub role: Role,
-    /// A user without a plan is limited only by the rules of spaces and zones.
+    /// A user without a plan has the default plan of the settings, if there is one.
     pub plan: Added<7, MembershipPlanId>,
     pub status: UserStatus,
     pub created_at: Instant,
@@ -70,6 +74,8 @@ pub struct User {
     pub privacy: Added<7, Privacy>,
     pub phone: Added<8, Phone>,
     pub note: Added<8, StaffNote>,
+    pub next_plan: Added<8, NextPlan>,
+    pub team: Added<8, TeamMembership>,
 }
 
 /// An administrator's change of an account's details; a `None` leaves its field unchanged.
@@ -84,6 +90,7 @@ pub struct DetailsChange {
     pub cancel_bookings: bool,
     /// With a new address: the old one was somebody else's, so every credential ends.
     pub revoke_access: bool,
+    pub membership: MembershipChange,
 }
 
 /// A user's privacy settings towards other members. They do not restrict staff.

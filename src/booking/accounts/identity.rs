@@ -2,9 +2,13 @@
 
 use super::account::Role;
 use crate::{
-    ids::{ApiTokenId, DeskId, InviteId, KeyId, MembershipPlanId, ProviderId, SessionId, UserId},
+    ids::{
+        ApiTokenId, DeskId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SessionId,
+        TeamId, TeamInvitationId, UserId,
+    },
     instant::Interval,
     named::named,
+    statistics::Month,
 };
 use serde::{Deserialize, Serialize};
 
@@ -180,6 +184,42 @@ pub enum Identity {
     NoteChanged {
         user: UserId,
     },
+    /// A team was created or changed.
+    TeamSaved {
+        team: TeamId,
+    },
+    TeamDeleted {
+        team: TeamId,
+    },
+    /// A user has another team or none, or began or ceased to manage it.
+    TeamSet {
+        user: UserId,
+        team: Option<TeamId>,
+        is_manager: bool,
+    },
+    TeamInvitationMade {
+        team: TeamId,
+        invitation: TeamInvitationId,
+    },
+    /// An invitation to a team was declined or withdrawn, or has expired.
+    TeamInvitationRemoved {
+        team: TeamId,
+        invitation: TeamInvitationId,
+    },
+    /// A change of plan was entered for a later month. Without a month, it was withdrawn.
+    NextPlanSet {
+        user: UserId,
+        plan: Option<MembershipPlanId>,
+        from: Option<Month>,
+    },
+    PassGiven {
+        user: UserId,
+        pass: PassId,
+    },
+    PassRemoved {
+        user: UserId,
+        pass: PassId,
+    },
 }
 
 named! { Identity:
@@ -194,6 +234,14 @@ named! { Identity:
     Identity::PlanSaved { .. } => "plan_saved",
     Identity::PlanDeleted { .. } => "plan_deleted",
     Identity::PlanSet { .. } => "plan_set",
+    Identity::NextPlanSet { .. } => "next_plan_set",
+    Identity::TeamSaved { .. } => "team_saved",
+    Identity::TeamDeleted { .. } => "team_deleted",
+    Identity::TeamSet { .. } => "team_set",
+    Identity::TeamInvitationMade { .. } => "team_invitation_made",
+    Identity::TeamInvitationRemoved { .. } => "team_invitation_removed",
+    Identity::PassGiven { .. } => "pass_given",
+    Identity::PassRemoved { .. } => "pass_removed",
     Identity::DeskAssigned { .. } => "desk_assigned",
     Identity::DeskUnassigned { .. } => "desk_unassigned",
     Identity::DeskReleased { .. } => "desk_released",
@@ -244,6 +292,10 @@ impl Identity {
             | Identity::PrivacyChanged { user }
             | Identity::RoleSet { user, .. }
             | Identity::PlanSet { user, .. }
+            | Identity::NextPlanSet { user, .. }
+            | Identity::TeamSet { user, .. }
+            | Identity::PassGiven { user, .. }
+            | Identity::PassRemoved { user, .. }
             | Identity::DeskAssigned { user, .. }
             | Identity::DeskUnassigned { user, .. }
             | Identity::DeskReleased { user, .. }
@@ -269,6 +321,10 @@ impl Identity {
             | Identity::InviteMade { .. }
             | Identity::PlanSaved { .. }
             | Identity::PlanDeleted { .. }
+            | Identity::TeamSaved { .. }
+            | Identity::TeamDeleted { .. }
+            | Identity::TeamInvitationMade { .. }
+            | Identity::TeamInvitationRemoved { .. }
             | Identity::ProviderSaved { .. }
             | Identity::ProviderDeleted { .. }
             | Identity::PasswordsOn

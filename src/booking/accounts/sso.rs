@@ -10,7 +10,7 @@ use crate::{
     command::Command,
     data_key::Wrappable,
     format::{Added, Since},
-    ids::{MembershipPlanId, ProviderId, UserId},
+    ids::{MembershipPlanId, ProviderId, TeamId, UserId},
     instant::{HOUR_MS, Instant},
     secret::TokenHash,
     text::{ClientLabel, DisplayName, Email, MailDomain, Name},
@@ -62,6 +62,8 @@ pub struct ProviderSettings {
     pub session_hours: Added<8, u16>,
     /// Whether its users' API tokens and calendar feeds work only while a sign-in counts.
     pub tokens_lapse: Added<8, bool>,
+    /// The claim whose values name teams.
+    pub team_claim: Added<8, String>,
 }
 
 impl ProviderSettings {
@@ -114,6 +116,8 @@ pub struct Assertion {
     pub role: Option<Role>,
     /// `None` leaves the plan as it is.
     pub plan: Option<Option<MembershipPlanId>>,
+    /// `None` leaves the team as it is.
+    pub team: Added<8, Option<TeamId>>,
     /// The account to which the browser was signed in already.
     pub signed_in_as: Option<UserId>,
 }

@@ -81,6 +81,7 @@ impl Entry<'_> {
         if booking.is_active() {
             self.remove_from_user(booking);
         }
+        self.freeze_charges(booking);
         keys::BOOKING_OF_USER.remove(self.store, (booking.user, booking.id));
         booking.user = UserId::NOBODY;
         // The index stays, since it leads to the notice of a bulk cancel.

@@ -2,7 +2,7 @@
 
 use super::{Entry, bookings::Links, check_version};
 use crate::{
-    authorization::{host_booked_for, own_booking, user_booked_for},
+    authorization::{account_to_seat, host_booked_for, own_booking},
     bookings::{
         booking::Booking,
         info::{BookingInfo, NewInfo},
@@ -35,10 +35,16 @@ impl Entry<'_> {
         let user = if is_guest {
             host_booked_for(self.store, (self.actor, self.stamp.format), for_user, desk)?
         } else {
-            user_booked_for(self.store, self.actor, for_user, desk)?
+            account_to_seat(self.store, self.actor, for_user, desk)?.id
         };
         if is_guest {
-            may_host(self.store, self.now(), self.actor, (user, None), desk)?;
+            may_host(
+                self.store,
+                self.now(),
+                self.actor,
+                (user, None),
+                (desk, placement.month()),
+            )?;
         }
         let candidate = Candidate {
             user: if is_guest { UserId::NOBODY } else { user },

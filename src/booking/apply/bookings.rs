@@ -2,7 +2,7 @@
 
 use super::{Entry, check_version};
 use crate::{
-    authorization::{Authority, account_booked_for, may_move_to, own_booking},
+    authorization::{Authority, account_to_seat, may_move_to, own_booking},
     bookings::{
         booking::{Booking, Hold},
         judge::{
@@ -18,6 +18,7 @@ use crate::{
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
     ledger::EventKind,
     mail::Topic,
+    memberships::settlement::Cause,
     reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Outcome, Refusal},
 };
 
@@ -34,6 +35,8 @@ pub(super) struct Links {
     pub(super) is_guest: bool,
     /// Whether a text is stored for it.
     pub(super) has_info: bool,
+    /// Whether it is imported, and so was not judged by its user's allowances.
+    pub(super) is_imported: bool,
 }
 
 impl Entry<'_> {
@@ -44,7 +47,7 @@ impl Entry<'_> {
         placement: &Placement,
     ) -> Result<Outcome, Refusal> {
         check_coherent(placement)?;
-        let account = account_booked_for(self.store, self.actor, for_user, desk)?;
+        let account = account_to_seat(self.store, self.actor, for_user, desk)?;
         let user = account.id;
         let candidate = Candidate {
             user,
@@ -90,6 +93,7 @@ impl Entry<'_> {
             desk,
             slots,
             check_in,
+            is_charged,
         } = place;
         let booking = Booking {
             id: BookingId::assigned(self.stamp.index, self.ordinal()),
@@ -117,6 +121,12 @@ impl Entry<'_> {
             accepted: Added(None),
         };
         self.insert_booking(&booking);
+        if links.is_imported {
+            self.mark_unsettled(&booking, Cause::Other);
+        } else if *is_charged {
+            self.mark_unsettled(&booking, Cause::Booked(self.stamp.index));
+            self.settle_marked();
+        }
         booking
     }
 
@@ -200,7 +210,7 @@ impl Entry<'_> {
             (self.now(), self.stamp.format),
             self.actor,
             &old,
-            to,
+            (to.0, placement),
         )?;
         let moving = Moving {
             booking: &old,
@@ -219,6 +229,7 @@ impl Entry<'_> {
             desk,
             slots,
             check_in,
+            ..
         } = case.decide(Rule::ALL)?;
         let mut new = Booking {
             space: desk.space,
@@ -362,10 +373,11 @@ impl Entry<'_> {
         booking
     }
 
-    /// Every change of a booking goes through here, which keeps the statistics in step.
+    /// Every change of a booking goes through here, which keeps the statistics and the charges in step.
     pub(super) fn save_booking(&mut self, booking: &mut Booking) {
-        let old = keys::BOOKING.get(self.store, booking.id);
-        self.recount(&old.expect("what changes was there before"), booking);
+        let old = self.stored_booking(booking.id);
+        self.recount(&old, booking);
+        self.mark_change_unsettled(&old, booking);
         booking.version += 1;
         booking.index = self.stamp.index;
         keys::BOOKING.save(self.store, booking);
@@ -429,7 +441,11 @@ impl Entry<'_> {
     ) -> Result<Booking, Refusal> {
         let (by, schedule) = ((self.stamp, self.actor), (space, schedule_revision));
         let (place, placement) = imports::judge::new_booking(self.store, by, schedule, row)?;
-        Ok(self.book(row.user, &place, &placement, Links::default()))
+        let links = Links {
+            is_imported: true,
+            ..Links::default()
+        };
+        Ok(self.book(row.user, &place, &placement, links))
     }
 }
 

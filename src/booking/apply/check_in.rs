@@ -216,6 +216,9 @@ impl Entry<'_> {
             return self.save_booking(&mut booking);
         }
         self.vacate(&booking);
+        if rules.charge_no_shows.0.is_some() {
+            self.charge_no_show(&booking);
+        }
         booking.released_at = Some(self.now());
         self.save_booking(&mut booking);
         let (id, desk, interval) = (booking.id, booking.desk, booking.interval);

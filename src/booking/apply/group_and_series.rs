@@ -6,7 +6,7 @@
 use super::{Entry, bookings::Links};
 use crate::{
     accounts::{account::User, unproven::is_stranger},
-    authorization::user_booked_for,
+    authorization::{account_to_seat, user_booked_for},
     bookings::{
         booking::Booking,
         group_and_series::{Conflict, Group, MAX_OCCURRENCES, MAX_SEATS, Seat, Series},
@@ -18,6 +18,10 @@ use crate::{
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
+    memberships::{
+        month::Booked,
+        settlement::{Cause, settle},
+    },
     reply::{Invalid, Kind, Outcome, Refusal},
     scratch_store::ScratchStore,
     store::Store,
@@ -135,7 +139,7 @@ impl Entry<'_> {
         rule: Recurrence,
         occurrences: &[Placement],
     ) -> Result<Outcome, Refusal> {
-        let user = user_booked_for(self.store, self.actor, for_user, desk)?;
+        let user = account_to_seat(self.store, self.actor, for_user, desk)?.id;
         let first = occurrences
             .first()
             .filter(|_| occurrences.len() <= MAX_OCCURRENCES && in_order(occurrences));
@@ -256,6 +260,21 @@ impl Entry<'_> {
             zone: desk.zone,
         };
         keys::user_sheet::insert(scratch, passed.user, desk.kind(), stay);
+        let booked = Booked {
+            id: booking,
+            kind: desk.kind(),
+            interval,
+            local: passed.placement.local,
+            is_guest: false,
+        };
+        for month in booked.months().filter(|_| passed.place.is_charged) {
+            settle(
+                scratch,
+                (passed.user, month),
+                Cause::Booked(self.stamp.index),
+                &|_| {},
+            );
+        }
     }
 
     /// Returns an id that no booking has yet. Timers that fired before this command may have created bookings in the same

@@ -57,7 +57,9 @@ use crate::{
     instant::Instant,
     keys,
     ledger::Head,
+    memberships::settlement::Cause,
     reply::{Outcome, Refusal, Reply},
+    statistics::Month,
     store::StoreMut,
 };
 use accounts::Opening;
@@ -89,6 +91,8 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
         next_event: 0,
         head,
         promotion: Promotion::default(),
+        proposed_month: None,
+        unsettled: Vec::new(),
     };
     let caught_up = entry.fire_due();
     // A build of the active format could not read a newer command, so no build may.
@@ -119,6 +123,10 @@ struct Entry<'a> {
     head: Head,
     /// Pending waitlist promotion.
     promotion: Promotion,
+    /// See [`Envelope::month`].
+    proposed_month: Option<Month>,
+    /// The months of members whose charges are out of date, in the order in which they are to be settled.
+    unsettled: Vec<((UserId, Month), Cause)>,
 }
 
 impl Entry<'_> {
@@ -129,6 +137,7 @@ impl Entry<'_> {
             fingerprint,
             actor,
             command,
+            month,
             draw,
         } = envelope;
         if let Some(answer) = keys::answer::get(self.store, dedup, self.stamp.now) {
@@ -136,11 +145,13 @@ impl Entry<'_> {
         }
         let index = self.stamp.index;
         self.actor = actor;
+        self.proposed_month = month.0;
         let is_empty = matches!(command, Command::Noop);
         let mut result = match caught_up {
             Err(refusal) if !is_empty => Err(refusal),
             _ => self.decide(command),
         };
+        self.settle_marked();
         self.promote_waitlist();
         // A refusal carries no secrets.
         let draw = draw.filter(|_| result.is_ok());
@@ -432,7 +443,7 @@ fn check_unknown(is_known: bool) -> Result<(), Refusal> {
 }
 
 /// The refusal for a limit that is reached.
-fn full(max: usize) -> Refusal {
+pub(crate) fn full(max: usize) -> Refusal {
     Refusal::Full {
         max: u32::try_from(max).expect("limits are small"),
     }

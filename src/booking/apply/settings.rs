@@ -7,6 +7,7 @@ use crate::{
     codec,
     command::Actor,
     format::{self, Added},
+    ids::MembershipPlanId,
     keys, query,
     reply::{Outcome, Refusal},
     settings::{Language, Registration, RetentionChange, Settings},
@@ -19,13 +20,16 @@ impl Entry<'_> {
         verify_email: Option<bool>,
         language: Option<Language>,
         (refuse_common_passwords, front_desk_sees_members): (Option<bool>, Option<bool>),
-        retention: RetentionChange,
+        (retention, default_plan): (RetentionChange, Option<Option<MembershipPlanId>>),
         expected_version: Option<u32>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let old = query::settings_in_force(self.store, self.stamp.format);
         check_version(expected_version, old.version)?;
         retention.validate().map_err(Refusal::Invalid)?;
+        if let Some(Some(plan)) = default_plan {
+            self.membership_plan(plan)?;
+        }
         let registration = registration.map(Registration::normalized).transpose();
         let mut new = Settings {
             registration: registration
@@ -47,6 +51,7 @@ impl Entry<'_> {
                 .map_or(old.anonymize_after_days, Added),
             front_desk_sees_members: front_desk_sees_members
                 .map_or(old.front_desk_sees_members, |on| Added(on.then_some(()))),
+            default_plan: default_plan.map_or(old.default_plan, Added),
         };
         if new != old {
             new.version += 1;
@@ -54,6 +59,9 @@ impl Entry<'_> {
             self.note(Identity::SettingsChanged {
                 version: new.version,
             });
+        }
+        if new.default_plan != old.default_plan {
+            self.default_plan_changed(old.default_plan.0);
         }
         if new.anonymize_after_days != old.anonymize_after_days {
             self.restart_anonymization();

@@ -81,6 +81,7 @@ impl Entry<'_> {
                 };
                 self.recount(&old, &new);
                 keys::BOOKING.save(self.store, &new);
+                self.mark_new_dates(&old, &new);
             }
         }
         match step.reached {

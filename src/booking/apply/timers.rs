@@ -13,6 +13,7 @@
 
 use super::Entry;
 use crate::command::Actor;
+use crate::ids::{TeamInvitationId, UserId};
 use crate::instant::Instant;
 use crate::keys;
 use crate::keys::timer::{Timer, TimerKind};
@@ -45,6 +46,7 @@ impl Entry<'_> {
             };
             keys::timer::delete(self.store, timer);
             self.fire(timer);
+            self.settle_marked();
         }
         self.promote_waitlist();
         self.actor = principal;
@@ -69,6 +71,10 @@ impl Entry<'_> {
             TimerKind::Anonymize => self.anonymize_some(),
             TimerKind::ImageExpires => self.expire_image(timer),
             TimerKind::SweepReplies => self.sweep_replies(),
+            TimerKind::NextPlan => self.begin_next_plan(UserId::from_number(timer.id)),
+            TimerKind::TeamInvitationExpires => {
+                self.remove_team_invitation(TeamInvitationId::from_number(timer.id))
+            }
         }
     }
 

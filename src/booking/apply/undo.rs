@@ -91,7 +91,7 @@ impl Entry<'_> {
                 self.now(),
                 self.actor,
                 (old.user, None),
-                old.desk,
+                (old.desk, placement.month()),
             )?;
         }
         let candidate = Candidate {

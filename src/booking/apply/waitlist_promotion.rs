@@ -12,7 +12,7 @@
 //!
 //! A waitlist entry is *passed over* if only its user's own bookings keep it from a desk. That is recorded, and only such an entry
 //! is retried when its user gives up a booking that may have been the reason: one at the same time, or, since quotas are per space,
-//! one in the same space, or any if the user has a membership plan. A search that finds no desk clears the mark. So giving up bookings repeatedly costs no more checks than
+//! one in the same space, or any if the user has a membership plan or a team. A search that finds no desk clears the mark. So giving up bookings repeatedly costs no more checks than
 //! the number of desks freed meanwhile.
 //!
 //! The work of one log entry is bounded by [`MAX_CHECKS_PER_ENTRY`]. The rest is stored, with a timer that is due at once. No
@@ -28,7 +28,7 @@ use crate::{
     },
     command::{Actor, Placement},
     format,
-    ids::{DeskId, HallId, MembershipPlanId, SpaceId, UserId, WaitId, ZoneId},
+    ids::{DeskId, HallId, MembershipPlanId, SpaceId, TeamId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
     keys::{
         self,
@@ -36,6 +36,7 @@ use crate::{
         timer::{Timer, TimerKind},
     },
     ledger::EventKind,
+    memberships::terms::default_plan,
     read_cache::ReadCache,
     reply::Refusal,
     spaces::layout::Desk,
@@ -83,7 +84,7 @@ impl Promotion {
         self.checks_left == 0
     }
 
-    fn spend_checks(&mut self, checks: usize, keys: usize) {
+    pub(super) fn spend_checks(&mut self, checks: usize, keys: usize) {
         let checks = checks.max(keys / KEYS_PER_CHECK).max(1);
         self.checks_left = self.checks_left.saturating_sub(checks);
     }
@@ -288,7 +289,7 @@ impl Entry<'_> {
                     let interval = wait.placements.interval();
                     given_up.iter().any(|(whose, space, when)| {
                         *whose == user && (*space == wait.space || when.overlaps(interval))
-                    }) || self.plan_of(user).is_some()
+                    }) || self.has_terms(user, wait)
                 };
                 retries.extend(wait.filter(may_be_why).map(|wait| wait.id));
             }
@@ -307,25 +308,46 @@ impl Entry<'_> {
             }) => self.give(space, freed, after, &mut layout),
             Some(PendingWork::Retry(wait)) => self.retry(wait, &mut layout),
             Some(PendingWork::PlanChanged { plan, after }) => {
-                self.retry_members(plan, after, &mut layout);
+                let has_plan = |entry: &Self, wait: &Wait| entry.plan_for(wait) == Some(plan);
+                self.retry_some(
+                    after,
+                    has_plan,
+                    |after| PendingWork::PlanChanged { plan, after },
+                    &mut layout,
+                );
             }
+            Some(PendingWork::RetryWaits { team, after }) => {
+                let is_in_team = |entry: &Self, wait: &Wait| {
+                    team.is_none_or(|team| {
+                        keys::MEMBER_OF_TEAM.contains(entry.store, (team, wait.user))
+                    })
+                };
+                self.retry_some(
+                    after,
+                    is_in_team,
+                    |after| PendingWork::RetryWaits { team, after },
+                    &mut layout,
+                );
+            }
+            Some(PendingWork::Resettle { whose, from, after }) => self.resettle(whose, from, after),
             None => {}
         }
         self.promotion.resumed = None;
     }
 
-    /// Retries the entries of a plan's members, oldest first.
-    fn retry_members(
+    /// Retries the entries that `is_meant` picks, oldest first. `rest` describes the work that is left after an entry.
+    fn retry_some(
         &mut self,
-        plan: MembershipPlanId,
         mut after: Option<WaitId>,
+        is_meant: impl Fn(&Self, &Wait) -> bool,
+        rest: impl Fn(Option<WaitId>) -> PendingWork,
         layout: &mut LayoutCache,
     ) {
         while let Some(wait) = keys::WAIT.list(self.store, after, 1).pop() {
             if self.promotion.is_exhausted() {
-                return self.defer(&PendingWork::PlanChanged { plan, after });
+                return self.defer(&rest(after));
             }
-            if self.plan_of(wait.user) == Some(plan) {
+            if is_meant(self, &wait) {
                 self.retry(wait.id, layout);
             }
             self.promotion.spend_checks(1, 0);
@@ -333,8 +355,36 @@ impl Entry<'_> {
         }
     }
 
-    fn plan_of(&self, user: UserId) -> Option<MembershipPlanId> {
-        keys::USER.get(self.store, user)?.plan.0
+    /// Retries a user's entries at the end of this log entry.
+    pub(super) fn retry_waits_of(&mut self, user: UserId) {
+        let waits = keys::WAIT_OF_USER.all_entries_of(self.store, user);
+        self.promotion
+            .resolved
+            .extend(waits.into_iter().map(|(wait, _)| wait));
+    }
+
+    /// Retries the entries of a team's members, or all entries, before the next command is decided.
+    pub(super) fn retry_waits_later(&mut self, team: Option<TeamId>) {
+        if keys::WAIT.list(self.store, None, 1).pop().is_some() {
+            // It must not take the place of the work that is being resumed.
+            let resumed = self.promotion.resumed.take();
+            self.defer(&PendingWork::RetryWaits { team, after: None });
+            self.promotion.resumed = resumed;
+        }
+    }
+
+    fn plan_for(&self, wait: &Wait) -> Option<MembershipPlanId> {
+        let month = wait.placements.of(None).month();
+        let own = keys::USER.get(self.store, wait.user)?.plan_in(month);
+        own.or_else(|| default_plan(self.store))
+    }
+
+    /// Whether a user's bookings in other spaces can keep an entry from a desk.
+    fn has_terms(&self, user: UserId, wait: &Wait) -> bool {
+        self.plan_for(wait).is_some()
+            || keys::USER
+                .get(self.store, user)
+                .is_some_and(|it| it.team().is_some())
     }
 
     pub(super) fn defer(&mut self, pending: &PendingWork) {

@@ -12,11 +12,15 @@ use super::{
     },
 };
 use crate::{
-    authorization::{admission, authority, may_move_to, own_booking, user_booked_for},
+    authorization::{account_to_seat, admission, authority, may_move_to, own_booking},
     command::{Actor, Placement},
     ids::{BookingId, DeskId, SpaceId, UserId, ZoneId},
     instant::{Instant, Interval},
     keys,
+    memberships::{
+        balance::{Proposal, Use},
+        month::Booked,
+    },
     reply::Refusal,
     secret::TokenHash,
     spaces::layout::{Desk, DeskKind},
@@ -80,7 +84,7 @@ impl Occupant {
                     desk,
                 )?
             } else {
-                user_booked_for(store, actor, question.for_user, desk)?
+                account_to_seat(store, actor, question.for_user, desk)?.id
             };
             return Ok(Occupant {
                 user: if question.for_guest {
@@ -108,14 +112,14 @@ impl Occupant {
         store: &dyn Store,
         (now, format): (Instant, u32),
         actor: Actor,
-        to: (DeskId, Interval),
+        to: (DeskId, &Placement),
     ) -> Result<(), Refusal> {
         match (&self.booking, self.host) {
             // A booking that cannot move at all is refused for that.
             (Some(booking), _) if may_move(booking, now, format).is_ok() => {
                 may_move_guest(store, (now, format), actor, booking, to)
             }
-            (None, Some(host)) => may_host(store, now, actor, (host, None), to.0),
+            (None, Some(host)) => may_host(store, now, actor, (host, None), (to.0, to.1.month())),
             _ => Ok(()),
         }
     }
@@ -226,7 +230,7 @@ impl<'a> DeskFilter<'a> {
         .hosted_by(self.occupant.host);
         let is_kept = |rule| self.waived.contains(rule) || case.judge(*rule) == Verdict::Satisfied;
         let may_seat = |actor| {
-            let (at, to) = ((self.now, self.format), (desk.id, placement.interval));
+            let (at, to) = ((self.now, self.format), (desk.id, placement));
             self.occupant.check_guest(self.store, at, actor, to).is_ok()
         };
         check_coherent(placement).is_ok()
@@ -266,7 +270,7 @@ pub fn check(
 ) -> Result<Vec<Finding>, Refusal> {
     check_coherent(placement)?;
     let occupant = Occupant::of(store, format, question, placement.interval)?;
-    let to = (question.desk, placement.interval);
+    let to = (question.desk, placement);
     occupant.check_guest(store, (now, format), question.actor, to)?;
     let (candidate, booking) = (
         occupant.candidate(question.desk, placement),
@@ -290,4 +294,40 @@ pub fn check(
             verdict: case.judge(*rule),
         })
         .collect())
+}
+
+/// The allowances that these bookings, or this move, would use.
+///
+/// # Errors
+/// As [`check`].
+pub fn uses(
+    store: &dyn Store,
+    now: Instant,
+    format: u32,
+    question: &Question,
+    placements: &[Placement],
+) -> Result<Vec<Use>, Refusal> {
+    let (mut added, mut payer) = (Vec::new(), None);
+    for placement in placements {
+        let occupant = Occupant::of(store, format, question, placement.interval)?;
+        let case = Case::of(
+            store,
+            now,
+            format,
+            occupant.candidate(question.desk, placement),
+        )?;
+        let case = case.hosted_by(occupant.host);
+        added.extend(case.as_booked());
+        payer = case
+            .payer()
+            .map(|user| (user, occupant.booking.as_ref().map(Booked::from)));
+    }
+    Ok(payer.map_or_else(Vec::new, |(user, replaced)| {
+        Proposal {
+            user,
+            replaced,
+            added: &added,
+        }
+        .uses(store)
+    }))
 }

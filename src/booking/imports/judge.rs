@@ -19,6 +19,7 @@ use crate::{
     ids::{DeskId, SpaceId, UserId},
     instant::Instant,
     keys,
+    memberships::team::MAX_TEAMS,
     reply::{Kind, Refusal},
     store::Store,
 };
@@ -78,6 +79,14 @@ pub(crate) fn member(
             .get(store, plan)
             .ok_or(Refusal::NotFound(Kind::MembershipPlan))?;
     }
+    let team = row
+        .team
+        .0
+        .as_ref()
+        .map(|name| keys::TEAM_BY_NAME.get(store, name));
+    if team == Some(None) && keys::TEAM_COUNT.get_or_default(store) >= MAX_TEAMS {
+        return Err(crate::apply::full(MAX_TEAMS));
+    }
     let Some(user) = user else {
         return Ok(MemberVerdict {
             change: Change::Create(()),
@@ -97,6 +106,7 @@ pub(crate) fn member(
     let differs = role.is_some()
         || (row.name.is_some() && row.name != user.display_name)
         || (row.plan.is_some() && row.plan != user.plan.0)
+        || team.is_some_and(|team| team.is_none() || team != user.team())
         || (row.phone.0.is_some() && row.phone != user.phone);
     if differs {
         check_proven(store, stamp, &user)?;
@@ -223,7 +233,13 @@ fn new_row(
         (occupant, &rules),
     )?;
     if row.is_guest() && !has_ended && user != UserId::NOBODY {
-        may_host(store, stamp.now, actor, (user, None), desk)?;
+        may_host(
+            store,
+            stamp.now,
+            actor,
+            (user, None),
+            (desk, placed.1.month()),
+        )?;
     }
     Ok(placed)
 }

@@ -16,11 +16,11 @@ use crate::{
     keys,
     reply::Refusal,
     store::Store,
-    text::{DisplayName, Email, Phone, Title},
+    text::{DisplayName, Email, Name, Phone, Title},
 };
 use serde::{Deserialize, Serialize};
 
-/// The maximum number of members in one batch. This many of the longest rows without phone numbers fit into a command.
+/// The maximum number of members in one batch. This many of the longest rows without phone numbers and teams fit into a command.
 pub const MAX_MEMBER_ROWS: usize = 180;
 /// The maximum number of bookings in one batch. This many of the longest rows fit into a command, and this many refusals into a
 /// stored reply.
@@ -62,6 +62,8 @@ pub struct MemberRow {
     pub role: Option<Role>,
     pub plan: Option<MembershipPlanId>,
     pub phone: Added<8, Phone>,
+    /// A team that is not there is created.
+    pub team: Added<8, Name>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

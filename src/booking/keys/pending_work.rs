@@ -1,13 +1,14 @@
-//! Pending work: unfinished waitlist promotion, lists to re-resolve, and recounts.
+//! Pending work: unfinished waitlist promotion and settlement, lists to re-resolve, and recounts.
 //!
 //! Key: `0x2f`, kind 1, id 8. Kind 0 has an id of its own and the value [`PendingWork`]: promotion that one log entry left to the
 //! next ones. A timer that is due at once names it. Kind 1 has a space's id and an empty value: the space's schedule has changed,
 //! and its waitlist must be re-resolved. Kind 2 has a space's id and the value [`Progress`]: its time zone has changed.
 
 use crate::{
-    ids::{DeskId, MembershipPlanId, SpaceId, WaitId},
+    ids::{DeskId, MembershipPlanId, SpaceId, TeamId, UserId, WaitId},
     instant::Interval,
     spaces::recount::Progress,
+    statistics::Month,
     store::{Order, Store, StoreMut},
 };
 use serde::{Deserialize, Serialize};
@@ -35,6 +36,26 @@ pub(crate) enum PendingWork {
         /// The last entry that was looked at.
         after: Option<WaitId>,
     },
+    /// As [`Self::PlanChanged`], for the members of a team, or for everybody. From format 8.
+    RetryWaits {
+        team: Option<TeamId>,
+        after: Option<WaitId>,
+    },
+    /// Allowances have changed, so their users are charged anew. From format 8.
+    Resettle {
+        whose: Affected,
+        from: Month,
+        /// The last user who was looked at.
+        after: Option<UserId>,
+    },
+}
+
+/// The users whose allowances have changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Affected {
+    /// Those with this plan now or next; with `None`, those without one.
+    Plan(Option<MembershipPlanId>),
+    Team(TeamId),
 }
 
 fn key(kind: u8, id: u64) -> super::Key {

@@ -7,7 +7,10 @@ use std::{borrow::Borrow, marker::PhantomData};
 use serde::{Serialize, de::DeserializeOwned};
 
 use super::{INLINE_KEY_BYTES, Key, after, number_at};
-use crate::store::{Order, Pair, Store, StoreMut};
+use crate::{
+    statistics::Month,
+    store::{Order, Pair, Store, StoreMut},
+};
 
 /// A part of a key. Its bytes sort as it does.
 pub(crate) trait Part {
@@ -218,6 +221,28 @@ impl<A: Part + Copy, B: Part, V: Serialize + DeserializeOwned> Table<(A, B), V> 
         B: Number,
     {
         self.entries_of(store, first, None, usize::MAX)
+    }
+}
+
+/// A history: each value held up to the month in its key.
+impl<A: Part + Copy, V: Serialize + DeserializeOwned> Table<(A, Month), V> {
+    /// The value that held in a month, unless that is the present one.
+    pub(crate) fn first_from(&self, store: &dyn Store, owner: A, month: Month) -> Option<V> {
+        self.list_of(store, owner, month.previous(), 1).pop()
+    }
+
+    /// Keeps a value for the months before `current`, unless it was set within `current`.
+    pub(crate) fn keep_before(
+        &self,
+        store: &mut dyn StoreMut,
+        owner: A,
+        current: Month,
+        value: &V,
+    ) {
+        let last = current.previous();
+        if let Some(last) = last.filter(|last| self.first_from(store, owner, *last).is_none()) {
+            self.put(store, (owner, last), value);
+        }
     }
 }
 

@@ -26,19 +26,29 @@ use crate::{
     data_key::{ActiveDataKey, Wrappable},
     ids::{
         ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId,
-        MembershipPlanId, ProviderId, SeriesId, SessionId, SpaceId, UserId, WaitId, WebhookId,
-        ZoneId,
+        MembershipPlanId, PassId, ProviderId, SeriesId, SessionId, SpaceId, TeamId,
+        TeamInvitationId, UserId, WaitId, WebhookId, ZoneId,
     },
+    instant::{Instant, Interval},
     ledger::Head,
     mail::{FailedEmail, MailOutbox, Preferences},
-    memberships::plan::MembershipPlan,
+    memberships::{
+        charges::{Day, Quantities},
+        pass::Pass,
+        plan::MembershipPlan,
+        settlement::SettledMonth,
+        team::{Team, TeamInvitation},
+        terms::Grant,
+    },
     secret::{KeySecret, TokenHash},
     settings::Settings,
     spaces::{
         block::Block,
+        calendar::LocalDate,
         layout::{Desk, Hall, Space},
     },
-    text::{Email, Slug},
+    statistics::Month,
+    text::{Email, Name, Slug},
     webhooks::Webhook,
 };
 
@@ -92,6 +102,35 @@ pub(crate) const DESK_OF_OWNER: Index<(UserId, DeskId)> = Index::new(0x7d);
 /// Images, pending or in use.
 pub(crate) const IMAGE: Table<ImageId, ImageRecord> = Table::new(0x8e);
 
+// Teams, passes and charges.
+pub(crate) const TEAM: Table<TeamId, Team> = Table::new(0xb0);
+/// Keeps names unique.
+pub(crate) const TEAM_BY_NAME: Table<Name, TeamId> = Table::new(0xb1);
+pub(crate) const TEAM_COUNT: Single<usize> = Single::new(0xb2);
+pub(crate) const MEMBER_OF_TEAM: Index<(TeamId, UserId)> = Index::new(0xb3);
+/// How many teams a zone is kept for, if any.
+pub(crate) const TEAMS_OF_ZONE: Table<ZoneId, u32> = Table::new(0xb4);
+pub(crate) const TEAM_INVITATION: Table<TeamInvitationId, TeamInvitation> = Table::new(0xb5);
+pub(crate) const INVITATION_OF_TEAM: Index<(TeamId, TeamInvitationId)> = Index::new(0xb6);
+pub(crate) const TEAM_INVITATIONS_TO: Table<Email, Vec<TeamInvitationId>> = Table::new(0xb7);
+pub(crate) const PASS: Table<(UserId, PassId), Pass> = Table::new(0xb8);
+pub(crate) const SETTLED_MONTH: Table<(Month, UserId), SettledMonth> = Table::new(0xb9);
+/// By date and [person](Day::person).
+pub(crate) const CHARGED_DAY: Table<((Month, UserId), DateAndPerson), Day> = Table::new(0xba);
+/// The sum of all charges to a team.
+pub(crate) const TEAM_MONTH: Table<(Month, TeamId), Quantities> = Table::new(0xbb);
+/// No-shows that stay charged, in order of end.
+pub(crate) const CHARGED_NO_SHOW: Table<(UserId, ByEnd), (BookingId, Interval)> = Table::new(0xbc);
+/// A user's plan and team up to a month. The plan of [`UserId::NOBODY`] is the default plan.
+pub(crate) const FORMER_MEMBERSHIP: Table<(UserId, Month), PlanAndTeam> = Table::new(0xbd);
+/// A plan up to a month. A deleted plan stays under [`Month::LAST`], and so does a deleted team.
+pub(crate) const FORMER_PLAN: Table<(MembershipPlanId, Month), Grant> = Table::new(0xbe);
+pub(crate) const FORMER_TEAM: Table<(TeamId, Month), Grant> = Table::new(0xbf);
+
+type DateAndPerson = (LocalDate, u16);
+type ByEnd = (Instant, BookingId);
+type PlanAndTeam = (Option<MembershipPlanId>, Option<TeamId>);
+
 // Bookings.
 /// Active, past and cancelled ones.
 pub(crate) const BOOKING: Table<BookingId, Booking> = Table::new(0x20);
@@ -137,8 +176,8 @@ macro_rules! numbers {
 }
 
 numbers! {
-    ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId, MembershipPlanId, ProviderId, SeriesId,
-    SessionId, SpaceId, UserId, WaitId, WebhookId, ZoneId
+    ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SeriesId,
+    SessionId, SpaceId, TeamId, TeamInvitationId, UserId, WaitId, WebhookId, ZoneId
 }
 
 macro_rules! parts {
@@ -156,6 +195,11 @@ macro_rules! parts {
 parts! {
     Email: |it| it.as_str().as_bytes();
     Slug: |it| it.as_str().as_bytes();
+    Name: |it| it.as_str().as_bytes();
+    Month: |it| &it.number().to_be_bytes();
+    LocalDate: |it| &it.days_since_epoch().to_be_bytes();
+    Instant: |it| &it.as_ms().to_be_bytes();
+    u16: |it| &it.to_be_bytes();
     TokenHash: |it| it.expose();
     ImageId: |it| &it.0;
     Purpose: |it| &[it.number()];
@@ -184,6 +228,9 @@ keyed! {
     Desk: |it| -> DeskId { it.id }
     Block: |it| -> (SpaceId, BlockId) { (it.space, it.id) }
     MembershipPlan: |it| -> MembershipPlanId { it.id }
+    Team: |it| -> TeamId { it.id }
+    TeamInvitation: |it| -> TeamInvitationId { it.id }
+    Pass: |it| -> (UserId, PassId) { (it.user, it.id) }
     ImageRecord: |it| -> ImageId { it.info.id }
     Booking: |it| -> BookingId { it.id }
     Group: |it| -> GroupId { it.id }

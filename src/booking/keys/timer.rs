@@ -33,6 +33,10 @@ pub(crate) enum TimerKind {
     ImageExpires = 24,
     /// Removes expired replies after an erasure. The id is 0.
     SweepReplies = 32,
+    /// Gives a user their next plan. The id is the user's.
+    NextPlan = 40,
+    /// Deletes an invitation to a team. The id is the invitation's.
+    TeamInvitationExpires = 41,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,6 +103,8 @@ fn read(key: &[u8]) -> Timer {
             17 => TimerKind::Anonymize,
             24 => TimerKind::ImageExpires,
             32 => TimerKind::SweepReplies,
+            40 => TimerKind::NextPlan,
+            41 => TimerKind::TeamInvitationExpires,
             other => panic!("the state holds a timer of unknown kind {other}"),
         },
         id: super::number_at(key, 10),

@@ -1,56 +1,97 @@
-//! Monthly allowances: how much of a local month a user has booked.
-//!
-//! The state machine has no time-zone data, but every booking records its local start. The months of a booking are measured from
-//! there, so a booking across the end of a month counts in both. The judge, the member's page and the usage report all use this.
+//! Allowances: an amount of hours or days for some kinds of desks. Plans and teams grant one each month, and a pass grants one once.
 
-use crate::{
-    ids::UserId,
-    instant::{DAY_MS, Instant, Interval, MINUTE_MS},
-    keys::{self, user_sheet::Stay},
-    spaces::calendar::LocalStart,
-    statistics::Month,
-    store::Store,
-};
+use crate::{reply::Invalid, spaces::desk_kind::DeskKind};
+use serde::{Deserialize, Serialize};
 
-/// A month in UTC; `None` beyond the calendar. In every time zone, the local month begins and ends within a day of it.
-#[must_use]
-pub fn in_utc(month: Month) -> Option<Interval> {
-    let midnight = |days: u32| Instant::from_ms(u64::from(days) * DAY_MS);
-    let first = month.dates().next()?.days_since_epoch();
-    let last = month.dates().last()?.days_since_epoch();
-    Interval::new(midnight(first), midnight(last + 1)).ok()
+/// The largest amount of an allowance, in its unit.
+pub const MAX_AMOUNT: u32 = 999_999;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Unit {
+    Hours,
+    /// Local dates on which one person has any booking, however short.
+    Days,
 }
 
-/// The part of an interval that lies in a local month, given the local time at its start.
-#[must_use]
-pub fn part_in(month: Month, interval: Interval, local: LocalStart) -> Option<Interval> {
-    let days = u64::from(local.date.days_since_epoch());
-    let clock = Instant::from_ms(days * DAY_MS + u64::from(local.minute) * MINUTE_MS);
-    let month = in_utc(month)?;
-    let at = |edge: Instant| interval.starts().plus_ms(edge.ms_since(clock));
-    let part = Interval::new(at(month.starts()), at(month.ends())).ok()?;
-    part.intersection(interval)
-}
+impl Unit {
+    pub const ALL: [Unit; 2] = [Unit::Hours, Unit::Days];
 
-/// How long the user's bookings are in a local month. Cancelled bookings and no-shows do not count.
-pub(crate) fn booked_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
-    let Some(utc) = in_utc(month) else {
-        return 0;
-    };
-    let around = utc.widened(DAY_MS);
-    let (first, sheets) = (around.starts().day(), around.days().count());
-    let part = |stay: &Stay| {
-        if utc.covers(stay.interval.widened(DAY_MS)) {
-            return Some(stay.interval);
+    /// Its stable name.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Unit::Hours => "hours",
+            Unit::Days => "days",
         }
-        let stored = keys::BOOKING
-            .get(store, stay.booking)
-            .map(|booking| booking.local);
-        let local = stored.or_else(|| keys::provisional_start::get(store, stay.booking));
-        let local = local.expect("a sheet names bookings that exist");
-        part_in(month, stay.interval, local)
+    }
+
+    /// The quantity that makes one of this unit. Quantities are whole numbers: minutes for hours, and days for days.
+    #[must_use]
+    pub const fn scale(self) -> u32 {
+        match self {
+            Unit::Hours => 60,
+            Unit::Days => 1,
+        }
+    }
+}
+
+/// The kinds of desks that an allowance is for. An empty set stands for all kinds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Kinds(u8);
+
+impl Kinds {
+    #[must_use]
+    pub const fn includes(self, kind: DeskKind) -> bool {
+        self.0 == 0 || self.0 & 1 << kind as u8 != 0
+    }
+
+    /// The kinds that are named; none if it stands for all.
+    pub fn listed(self) -> impl Iterator<Item = DeskKind> {
+        let all = DeskKind::ALL.into_iter();
+        all.filter(move |kind| self.0 != 0 && self.includes(*kind))
+    }
+}
+
+impl FromIterator<DeskKind> for Kinds {
+    fn from_iter<I: IntoIterator<Item = DeskKind>>(kinds: I) -> Kinds {
+        Kinds(kinds.into_iter().fold(0, |bits, it| bits | 1 << it as u8))
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Allowance {
+    pub unit: Unit,
+    /// `None` is unlimited.
+    pub amount: Option<u32>,
+    pub kinds: Kinds,
+    /// Whether a member may book more, which is then counted as overage.
+    pub overage: bool,
+}
+
+impl Allowance {
+    /// The amount in minutes or days; `None` is unlimited.
+    #[must_use]
+    pub fn quantity(&self) -> Option<u32> {
+        self.amount.map(|it| it.saturating_mul(self.unit.scale()))
+    }
+}
+
+/// Checks the allowances of one plan, team or pass.
+pub fn validate(allowances: &[Allowance]) -> Result<(), Invalid> {
+    if allowances.iter().any(|it| it.amount > Some(MAX_AMOUNT)) {
+        return Err(Invalid::AllowanceAmount);
+    }
+    let count = |kind| {
+        allowances
+            .iter()
+            .filter(|it| it.kinds.includes(kind))
+            .count()
     };
-    let stays = keys::user_sheet::from_day(store, user, first, sheets);
-    let near = stays.iter().filter(|stay| stay.interval.overlaps(around));
-    near.filter_map(part).map(Interval::length_ms).sum()
+    let has_unknown_kind = |it: &Allowance| it.kinds.0 >> DeskKind::ALL.len() != 0;
+    if DeskKind::ALL.into_iter().any(|kind| count(kind) > 1)
+        || allowances.iter().any(has_unknown_kind)
+    {
+        return Err(Invalid::AllowanceKinds);
+    }
+    Ok(())
 }

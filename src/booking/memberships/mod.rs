@@ -1,17 +1,27 @@
-//! Memberships: plans that limit what a member may book, and desks that are assigned to one member.
+//! Memberships: plans, teams and passes with their allowances, and desks that are assigned to one member.
 
 pub mod allowance;
 pub mod assignment;
+pub mod balance;
+pub mod charges;
+pub mod month;
+pub mod pass;
 pub mod plan;
+pub mod settlement;
+pub mod team;
+pub mod terms;
 
-use self::plan::PlanChange;
+use self::{allowance::Allowance, plan::PlanChange, team::TeamChange};
 use crate::{
-    ids::{DeskId, MembershipPlanId, UserId},
+    format::Since,
+    ids::{DeskId, MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId},
     instant::Interval,
+    spaces::calendar::LocalDate,
+    text::Email,
 };
 use serde::{Deserialize, Serialize};
 
-/// Commands about memberships. A user gets a plan through [`Command::ChangeUser`](crate::Command::ChangeUser).
+/// Commands about memberships. A user gets a plan or a team through [`Command::ChangeUser`](crate::Command::ChangeUser).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum MembershipCommand {
     /// Creates a plan or changes one. Existing bookings stay. Operator and admins.
@@ -35,4 +45,42 @@ pub enum MembershipCommand {
     ReleaseDesk { desk: DeskId, interval: Interval },
     /// Withdraws the releases within an interval, unless another user has booked the desk then. As [`Self::ReleaseDesk`].
     TakeBackDesk { desk: DeskId, interval: Interval },
+    /// Creates a team or changes one. Existing bookings stay. Operator and admins.
+    SaveTeam {
+        since: Since<8>,
+        /// The team to change; `None` creates one, which needs a name.
+        team: Option<TeamId>,
+        change: TeamChange,
+        /// Refused if the team's version differs.
+        expected_version: Option<u32>,
+    },
+    /// Deletes a team that has no members. Operator and admins.
+    DeleteTeam { since: Since<8>, team: TeamId },
+    /// Invites an address to the caller's team. A team's manager.
+    InviteToTeam { since: Since<8>, email: Email },
+    /// Joins a team. The user with the invited address.
+    AcceptTeamInvitation {
+        since: Since<8>,
+        invitation: TeamInvitationId,
+    },
+    /// Declines or withdraws an invitation. The user with the invited address, or the team's manager.
+    DeleteTeamInvitation {
+        since: Since<8>,
+        invitation: TeamInvitationId,
+    },
+    /// Removes a member who is not a manager from the caller's team. A team's manager.
+    RemoveFromTeam { since: Since<8>, user: UserId },
+    /// Operator, admins, and the front desk where it sees members.
+    GivePass {
+        since: Since<8>,
+        user: UserId,
+        allowance: Allowance,
+        expires_on: Option<LocalDate>,
+    },
+    /// Takes what is left of a pass away. The bookings that it covers stay covered. As [`Self::GivePass`].
+    RemovePass {
+        since: Since<8>,
+        user: UserId,
+        pass: PassId,
+    },
 }

@@ -1,6 +1,8 @@
-//! Membership plans: which desks a member may book, and for how many hours a month.
+//! Membership plans: which desks a member may book, and how much each month.
 
+use super::allowance::{self, Allowance};
 use crate::{
+    format::Added,
     ids::{MembershipPlanId, SpaceId, UserId, ZoneId},
     instant::HOUR_MS,
     reply::Invalid,
@@ -27,11 +29,17 @@ pub struct MembershipPlan {
     pub spaces: BTreeSet<SpaceId>,
     pub zones: BTreeSet<ZoneId>,
     pub kinds: BTreeSet<DeskKind>,
-    /// The allowance for all spaces and kinds together; `None` is unlimited.
+    /// A cap for all spaces and kinds together, which no team, pass or overage lifts; `None` is unlimited.
     pub hours_per_month: Option<u16>,
+    /// Never empty if it is set.
+    pub allowances: Added<8, Vec<Allowance>>,
+    /// Set if a guest's booking is charged to the allowances of its host.
+    pub charges_guests: Added<8, ()>,
+    /// How many users have it as their next plan; never 0 if it is set.
+    pub future_members: Added<8, u32>,
     /// How many users have the plan.
     pub members: u32,
-    /// Counts changes of everything but `members`, from 1.
+    /// Counts changes of everything but the numbers of members, from 1.
     pub version: u32,
 }
 
@@ -40,6 +48,11 @@ impl MembershipPlan {
     #[must_use]
     pub fn allows(&self, member: Option<UserId>, desk: &Desk) -> bool {
         self.includes(desk) || member.is_some() && desk.owner() == member
+    }
+
+    #[must_use]
+    pub fn allowances(&self) -> &[Allowance] {
+        self.allowances.0.as_deref().unwrap_or_default()
     }
 
     fn includes(&self, desk: &Desk) -> bool {
@@ -65,6 +78,8 @@ pub struct PlanChange {
     pub zones: Option<BTreeSet<ZoneId>>,
     pub kinds: Option<BTreeSet<DeskKind>>,
     pub hours_per_month: Option<Option<u16>>,
+    pub allowances: Added<8, Vec<Allowance>>,
+    pub charges_guests: Added<8, bool>,
 }
 
 impl PlanChange {
@@ -76,8 +91,23 @@ impl PlanChange {
             zones: self.zones.unwrap_or(plan.zones),
             kinds: self.kinds.unwrap_or(plan.kinds),
             hours_per_month: self.hours_per_month.unwrap_or(plan.hours_per_month),
+            allowances: Added(
+                self.allowances
+                    .0
+                    .or(plan.allowances.0)
+                    .filter(|it| !it.is_empty()),
+            ),
+            charges_guests: self
+                .charges_guests
+                .0
+                .map_or(plan.charges_guests, |on| Added(on.then_some(()))),
             ..plan
         };
+        allowance::validate(plan.allowances())?;
+        let mut named = plan.allowances().iter().flat_map(|it| it.kinds.listed());
+        if !plan.kinds.is_empty() && named.any(|kind| !plan.kinds.contains(&kind)) {
+            return Err(Invalid::AllowanceOutsidePlan);
+        }
         if plan.spaces.len().max(plan.zones.len()) > MAX_PLAN_PLACES {
             return Err(Invalid::PlanPlaces);
         }

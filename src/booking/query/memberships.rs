@@ -1,12 +1,20 @@
-//! Queries of membership plans, allowances and assigned desks.
+//! Queries of membership plans, teams, passes and assigned desks.
 
 use crate::{
-    ids::{MembershipPlanId, UserId},
+    accounts::account::User,
+    ids::{MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId},
     keys,
-    memberships::{allowance, plan::MembershipPlan},
+    memberships::{
+        month,
+        pass::Pass,
+        plan::MembershipPlan,
+        team::{Team, TeamInvitation},
+        terms::default_plan,
+    },
     spaces::layout::Desk,
     statistics::Month,
     store::Store,
+    text::Email,
 };
 
 #[must_use]
@@ -20,6 +28,7 @@ pub fn membership_plans(store: &dyn Store) -> Vec<MembershipPlan> {
     keys::MEMBERSHIP_PLAN.all(store)
 }
 
+/// The plan that was given to a user, and not the default plan.
 #[must_use]
 pub fn plan_of_user(store: &dyn Store, user: UserId) -> Option<MembershipPlan> {
     membership_plan(store, keys::USER.get(store, user)?.plan.0?)
@@ -28,11 +37,83 @@ pub fn plan_of_user(store: &dyn Store, user: UserId) -> Option<MembershipPlan> {
 /// The time that counts against a user's allowance in a local month.
 #[must_use]
 pub fn booked_in_month_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
-    allowance::booked_ms(store, user, month)
+    month::booked_ms(store, user, month)
 }
 
 #[must_use]
 pub fn desks_of_owner(store: &dyn Store, user: UserId) -> Vec<Desk> {
     let desks = keys::DESK_OF_OWNER.all_of(store, user).into_iter();
     desks.filter_map(|id| keys::DESK.get(store, id)).collect()
+}
+
+/// The plan that a user books under in the current month or a later one: their own, their next or the default plan.
+#[must_use]
+pub fn plan_in_month(store: &dyn Store, user: UserId, month: Month) -> Option<MembershipPlan> {
+    let own = keys::USER.get(store, user)?.plan_in(month);
+    membership_plan(store, own.or_else(|| default_plan(store))?)
+}
+
+#[must_use]
+pub fn team(store: &dyn Store, id: TeamId) -> Option<Team> {
+    keys::TEAM.get(store, id)
+}
+
+/// All teams, oldest first.
+#[must_use]
+pub fn teams(store: &dyn Store) -> Vec<Team> {
+    keys::TEAM.all(store)
+}
+
+/// The members of a team, oldest account first.
+#[must_use]
+pub fn members_of_team(store: &dyn Store, team: TeamId) -> Vec<User> {
+    let ids = keys::MEMBER_OF_TEAM.all_of(store, team).into_iter();
+    ids.filter_map(|id| keys::USER.get(store, id)).collect()
+}
+
+#[must_use]
+pub fn team_invitation(store: &dyn Store, id: TeamInvitationId) -> Option<TeamInvitation> {
+    keys::TEAM_INVITATION.get(store, id)
+}
+
+/// A team's invitations, oldest first.
+#[must_use]
+pub fn invitations_of_team(store: &dyn Store, team: TeamId) -> Vec<TeamInvitation> {
+    let ids = keys::INVITATION_OF_TEAM.all_of(store, team).into_iter();
+    ids.filter_map(|id| team_invitation(store, id)).collect()
+}
+
+/// The invitations of all teams to an address, oldest first.
+#[must_use]
+pub fn team_invitations_to(store: &dyn Store, email: &Email) -> Vec<TeamInvitation> {
+    let ids = keys::TEAM_INVITATIONS_TO
+        .get(store, email)
+        .unwrap_or_default();
+    ids.into_iter()
+        .filter_map(|id| team_invitation(store, id))
+        .collect()
+}
+
+#[must_use]
+pub fn pass(store: &dyn Store, user: UserId, id: PassId) -> Option<Pass> {
+    keys::PASS.get(store, (user, id))
+}
+
+/// A user's passes, oldest first.
+#[must_use]
+pub fn passes(store: &dyn Store, user: UserId) -> Vec<Pass> {
+    keys::PASS.all_of(store, user)
+}
+
+/// Whether a member's month has charges.
+#[must_use]
+pub fn has_charges(store: &dyn Store, user: UserId, month: Month) -> bool {
+    keys::SETTLED_MONTH.get(store, (month, user)).is_some()
+}
+
+/// Whether a user's history has a plan or a team for a past month.
+#[must_use]
+pub fn had_membership(store: &dyn Store, user: UserId, month: Month) -> bool {
+    let former = keys::FORMER_MEMBERSHIP.first_from(store, user, month);
+    former.is_some_and(|both| both != (None, None))
 }

@@ -42,7 +42,9 @@ pub use listing::{
 };
 pub use mail::{failed_email, failed_emails, mail_outbox, preferences};
 pub use memberships::{
-    booked_in_month_ms, desks_of_owner, membership_plan, membership_plans, plan_of_user,
+    booked_in_month_ms, desks_of_owner, had_membership, has_charges, invitations_of_team,
+    members_of_team, membership_plan, membership_plans, pass, passes, plan_in_month, plan_of_user,
+    team, team_invitation, team_invitations_to, teams,
 };
 pub use people::{Presence, people};
 pub use public::PublicStore;
@@ -65,6 +67,7 @@ pub use stored_keys::stored_keys;
 pub use waitlist::{Waiting, outdated_lists, outdated_waits, wait, waiting, waits_of_user};
 pub use webhooks::{webhook, webhooks, webhooks_page};
 
+pub use crate::authorization::managed_team;
 pub use crate::keys::acme::{
     account as acme_account, attempt as acme_attempt, certificate as acme_certificate,
     challenges as acme_challenges,

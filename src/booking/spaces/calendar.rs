@@ -3,7 +3,11 @@
 //! They are stored and compared, never turned into UTC here: that needs time-zone data, and two
 //! replicas could hold two versions of it.
 
-use crate::text::Reason;
+use crate::{
+    format::Added,
+    instant::{DAY_MS, Instant, Interval, MINUTE_MS},
+    text::Reason,
+};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
@@ -112,27 +116,82 @@ impl LocalDate {
 
 /// A moment as the clock on a space's wall shows it, to the minute. Two moments may show the same, where the clock is set
 /// back; it is for counting by date, weekday and hour, never for telling one moment from another.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(try_from = "(LocalDate, u16)", into = "(LocalDate, u16)")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "StoredStart", into = "StoredStart")]
 pub struct LocalStart {
     pub date: LocalDate,
     /// Minutes since midnight by that clock, under [`DAY_MINUTES`].
     pub minute: u16,
+    /// Set if a change of the clocks moves a midnight within the booking that starts here.
+    pub clock_change: Added<8, ClockChange>,
 }
 
-impl TryFrom<(LocalDate, u16)> for LocalStart {
+/// A local day that does not have 24 hours.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClockChange {
+    /// Its number among the days of a booking, from 0.
+    pub day: u8,
+    /// How much later it ends than it would without the change.
+    pub minutes: i16,
+}
+
+type StoredStart = (LocalDate, u16, Added<8, ClockChange>);
+
+impl LocalStart {
+    /// The most local dates that a booking touches.
+    pub const MAX_DAYS: u8 = 9;
+
+    #[must_use]
+    pub const fn new(date: LocalDate, minute: u16) -> LocalStart {
+        LocalStart {
+            date,
+            minute,
+            clock_change: Added(None),
+        }
+    }
+
+    /// The instant of the `number`th midnight after this start, or the start itself for 0.
+    #[must_use]
+    pub fn midnight(self, starts: Instant, number: u32) -> Instant {
+        let change = self.clock_change.0.filter(|it| u32::from(it.day) < number);
+        let shift_ms = change.map_or(0, |it| i64::from(it.minutes)) * MINUTE_MS.cast_signed();
+        let ms = (u64::from(number) * DAY_MS).saturating_sub(u64::from(self.minute) * MINUTE_MS);
+        starts.plus_ms(ms.saturating_add_signed(shift_ms))
+    }
+
+    /// Splits an interval with this start at the local midnights.
+    pub fn days(self, interval: Interval) -> impl Iterator<Item = (LocalDate, Interval)> {
+        let midnight = move |number| {
+            self.midnight(interval.starts(), number)
+                .min(interval.ends())
+        };
+        let days =
+            (0..u32::from(Self::MAX_DAYS)).take_while(move |day| midnight(*day) < interval.ends());
+        days.filter_map(move |day| {
+            let part = Interval::new(midnight(day), midnight(day + 1)).ok()?;
+            Some((self.date.plus_days(day)?, part))
+        })
+    }
+}
+
+impl TryFrom<StoredStart> for LocalStart {
     type Error = DateError;
 
-    fn try_from((date, minute): (LocalDate, u16)) -> Result<LocalStart, DateError> {
-        (minute < DAY_MINUTES)
-            .then_some(LocalStart { date, minute })
+    fn try_from((date, minute, clock_change): StoredStart) -> Result<LocalStart, DateError> {
+        let is_within_a_day = |it: ClockChange| it.minutes.unsigned_abs() <= DAY_MINUTES;
+        (minute < DAY_MINUTES && clock_change.0.is_none_or(is_within_a_day))
+            .then_some(LocalStart {
+                date,
+                minute,
+                clock_change,
+            })
             .ok_or(DateError)
     }
 }
 
-impl From<LocalStart> for (LocalDate, u16) {
-    fn from(local: LocalStart) -> (LocalDate, u16) {
-        (local.date, local.minute)
+impl From<LocalStart> for StoredStart {
+    fn from(local: LocalStart) -> StoredStart {
+        (local.date, local.minute, local.clock_change)
     }
 }
 
@@ -322,9 +381,9 @@ mod tests {
     #[test]
     fn invalid_local_start_does_not_decode() {
         let date: LocalDate = "2024-10-07".parse().unwrap();
-        let good = LocalStart { date, minute: 1439 };
+        let good = LocalStart::new(date, 1439);
         assert_eq!(decode(&encode(&good)), Ok(good));
-        let bad = LocalStart { date, minute: 1440 };
+        let bad = LocalStart::new(date, 1440);
         assert!(decode::<LocalStart>(&encode(&bad)).is_err());
     }
 

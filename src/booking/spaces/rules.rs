@@ -56,6 +56,8 @@ pub struct Rules {
     pub check_in: Option<CheckIn>,
     /// Whether members may book the slot that is running; `None` is no. Staff always may.
     pub book_running_slot: Added<7, bool>,
+    /// Set if a booking that is released as a no-show still counts against allowances.
+    pub charge_no_shows: Added<8, ()>,
 }
 
 /// The check-in window. A user who does not check in in time loses the desk.
@@ -96,6 +98,7 @@ impl Default for Rules {
             cancel_notice_minutes: 0,
             check_in: None,
             book_running_slot: Added(None),
+            charge_no_shows: Added(None),
         }
     }
 }
@@ -201,6 +204,7 @@ impl ZoneRules {
                 .unwrap_or(space.cancel_notice_minutes),
             check_in: self.check_in.unwrap_or(space.check_in),
             book_running_slot: Added(self.own_running_slot().or(space.book_running_slot.0)),
+            charge_no_shows: space.charge_no_shows,
         }
     }
 

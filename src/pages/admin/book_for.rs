@@ -18,6 +18,7 @@ use super::{
 use crate::{
     PageResult,
     bookings::day_form::{self, Values},
+    memberships::overage,
     shared::{
         calls::write,
         date_bar, dates, empty,
@@ -111,17 +112,24 @@ pub(crate) async fn create(
         let user = picked(&staff_ctx, &space, &form, "user").await?;
         let mut wanted = day_form::wanted(ctx, caller, &space, &value).await?;
         wanted.user = Some(user);
+        if let Some(warning) = overage::warning(ctx, &form, &overage::of_new(&wanted, false)).await
+        {
+            return Ok(warning);
+        }
         let keyed = form.write();
-        write(|| ctx.service().book(caller, &keyed, wanted)).await.0
+        let booked = write(|| ctx.service().book(caller, &keyed, wanted))
+            .await
+            .0?;
+        let details = &booked.value.details;
+        let date = dates::local_date(details.booking.interval.starts(), &details.time_zone);
+        let day = links::with_query(
+            today::PATH,
+            [("space", space.clone()), ("date", date.to_string())],
+        );
+        Ok(undo::notice(&staff_ctx, Action::Book, booked.value)?.at(ctx, &day, ""))
     };
     match booked.await {
-        Ok(booked) => {
-            let details = &booked.value.details;
-            let date = dates::local_date(details.booking.interval.starts(), &details.time_zone);
-            let day =
-                links::with_query(today::PATH, [("space", space), ("date", date.to_string())]);
-            Ok(undo::notice(&staff_ctx, Action::Book, booked.value)?.at(ctx, &day, ""))
-        }
+        Ok(response) => Ok(response),
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
             on_behalf(&staff_ctx, &space, &value, Some(&problem)).await

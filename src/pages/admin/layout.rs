@@ -18,9 +18,11 @@ pub(super) enum Section {
     Invites,
     Statistics,
     Usage,
+    Statement,
     Audit,
     Spaces,
     Plans,
+    Teams,
     Imports,
     Branding,
     Settings,
@@ -49,6 +51,7 @@ const MENU: [(&str, &[MenuItem]); 4] = [
         "menu-reports",
         &[
             (Section::Statistics, "/admin/statistics", "statistics"),
+            (Section::Statement, "/admin/statement", "statement"),
             (Section::Usage, "/admin/usage", "usage"),
             (Section::Audit, "/admin/audit", "admin-audit"),
         ],
@@ -58,6 +61,7 @@ const MENU: [(&str, &[MenuItem]); 4] = [
         &[
             (Section::Spaces, "/admin/spaces", "admin-spaces"),
             (Section::Plans, "/admin/plans", "admin-plans"),
+            (Section::Teams, "/admin/teams", "teams"),
             (Section::Imports, "/admin/imports", "imports"),
             (Section::Branding, "/admin/branding", "branding"),
         ],

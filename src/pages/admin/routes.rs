@@ -165,6 +165,35 @@ pub(crate) fn routes() -> Router<Arc<App>> {
             "/admin/spaces/{space}/assignments",
             get(memberships::desks::list).post(memberships::desks::assign),
         )
+        .route(
+            "/admin/teams",
+            get(memberships::teams::list).post(memberships::teams::create),
+        )
+        .route(
+            "/admin/teams/{team}",
+            get(memberships::teams::show).post(memberships::teams::change),
+        )
+        .route(
+            "/admin/teams/{team}/members",
+            post(memberships::teams::add_member),
+        )
+        .route(
+            "/admin/teams/{team}/delete",
+            post(memberships::teams::delete),
+        )
+        .route(
+            "/admin/users/{user}/passes",
+            post(people::membership::give_pass),
+        )
+        .route(
+            "/admin/users/{user}/passes/{pass}/delete",
+            post(people::membership::remove_pass),
+        )
+        .route("/admin/statement", get(memberships::statement::show))
+        .route(
+            "/admin/statement/{user}",
+            get(memberships::statement::show_member),
+        )
         .route("/admin/usage", get(memberships::usage::show))
         .route("/admin/usage.csv", get(memberships::usage::file))
         // Settings and emails.

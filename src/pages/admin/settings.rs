@@ -1,4 +1,4 @@
-//! The settings page: registration policy, email verification, common passwords, the language of emails and retention.
+//! The settings page: registration policy, the default plan, email verification, common passwords, the language of emails and retention.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
@@ -8,6 +8,7 @@ use mesto_api::{
     },
     problem::Problem,
 };
+use mesto_booking::memberships::plan::MembershipPlan;
 use mesto_booking::settings::{
     ANONYMIZE_AFTER_DAYS, DEFAULT_GUEST_RETENTION_DAYS, GUEST_RETENTION_DAYS, Settings,
 };
@@ -49,13 +50,17 @@ async fn shown(
 ) -> PageResult {
     let AdminContext { ctx, admin, .. } = admin_ctx;
     let service = ctx.service();
+    let plans = read(|consistency| service.plans(admin, consistency))
+        .await?
+        .indexed
+        .value;
     let read = read(|consistency| service.settings(admin, consistency)).await?;
     let locale = &ctx.locale;
     let main = html! {
         (success_banner(ctx, query))
         div.page-head { h1 { (locale.t("admin-settings")) } a.button href=(mail::PATH) { (locale.t("mail-settings")) } }
         (mail::not_set_up(ctx))
-        (settings_form(ctx, &read.indexed.value, sent))
+        (settings_form(ctx, &read.indexed.value, &plans, sent))
     };
     let status = sent.map(|(_, problem)| problem.code().status());
     Ok(
@@ -66,7 +71,12 @@ async fn shown(
     )
 }
 
-fn settings_form(ctx: &PageContext, now: &Settings, sent: Option<(&Form, &Problem)>) -> Markup {
+fn settings_form(
+    ctx: &PageContext,
+    now: &Settings,
+    plans: &[MembershipPlan],
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
     let locale = &ctx.locale;
     let problem = sent.map(|(_, problem)| problem);
     let (body, language) = (SettingsBody::show(now), Language::from(now.language));
@@ -121,6 +131,10 @@ fn settings_form(ctx: &PageContext, now: &Settings, sent: Option<(&Form, &Proble
             (domains.show(ctx, problem))
             (draft.shown("registration/domains", [named.as_str()]))
             p.fine { (locale.t("registration-invited")) " " a href="/admin/invites" { (locale.t("invites")) } }
+            div #default-plan {
+                (draft.choice("default_plan", &locale.t("default-plan"), default_plans(ctx, plans), body.default_plan.as_deref().unwrap_or_default()))
+                p.hint { (locale.t("default-plan-hint")) }
+            }
             label.check { input type="checkbox" name="verify_email" value="yes" checked[verify]; span { (locale.t("settings-verify")) } }
             (draft.shown("verify_email", body.verify_email.then_some("yes")))
             label.check { input type="checkbox" name="refuse_common_passwords" value="yes" checked[refuse]; span { (locale.t("settings-common-passwords")) } }
@@ -133,6 +147,17 @@ fn settings_form(ctx: &PageContext, now: &Settings, sent: Option<(&Form, &Proble
             button.main { (locale.t("save")) }
         }
     }
+}
+
+/// The choices for the default plan.
+pub(super) fn default_plans(
+    ctx: &PageContext,
+    plans: &[MembershipPlan],
+) -> impl Iterator<Item = (String, String)> {
+    let plans = plans
+        .iter()
+        .map(|plan| (plan.id.to_string(), plan.name.to_string()));
+    std::iter::once((String::new(), ctx.locale.t("default-plan-none"))).chain(plans)
 }
 
 /// Changes the settings, if they still have the version that the form showed.
@@ -186,6 +211,10 @@ pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
     Ok(SettingsPatch {
         guest_retention_days: guest_days.map(|days| days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)),
         anonymize_after_days,
+        default_plan: form
+            .all("default_plan")
+            .first()
+            .map(|_| form.optional("default_plan")),
         refuse_common_passwords: switch("refuse_common_passwords"),
         front_desk_sees_members: switch("front_desk_sees_members"),
         registration,

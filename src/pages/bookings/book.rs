@@ -18,6 +18,7 @@ use mesto_booking::{
     Instant, Interval,
     bookings::{booking::Booking, judge::Verdict},
     ids::{BookingId, DeskId},
+    memberships::balance::Use,
     spaces::layout::{Desk, Hall, Space},
     statistics::Month,
     text::Slug,
@@ -39,6 +40,7 @@ use super::{
 };
 use crate::{
     PageError, PageResult,
+    memberships::{allowances, overage},
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -180,13 +182,19 @@ pub(crate) async fn confirm(
             Some(moving.shown.details.booking)
         }
     };
-    let refusal_preview = refusal_preview(&ctx, &selection).await;
+    let preview = preview(&ctx, &selection).await;
+    let is_over_limit = preview
+        .as_ref()
+        .is_err_and(|it| it.code() == Code::QuotaExceeded);
+    let fitting =
+        what_fits(&ctx, day, desk, selection.time()).filter(|_| is_over_limit && moving.is_none());
     let main = confirm_main(
         &ctx,
         day,
         (hall, desk),
         &selection,
-        (refusal_preview.as_ref(), moving.as_ref()),
+        (preview.as_deref(), moving.as_ref()),
+        fitting,
     );
     let membership = crate::memberships::summary(&ctx, Some(Month::of(date))).await?;
     let main = html! { (main) (membership) };
@@ -198,9 +206,11 @@ pub(crate) async fn confirm(
     Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
-/// Dry-runs the rules, so that the user is not asked to confirm a booking that will be refused.
-async fn refusal_preview(ctx: &PageContext, selection: &Selection) -> Option<Problem> {
-    let caller = ctx.caller()?;
+/// Dry-runs the rules, so that the user is not asked to confirm a booking that will be refused, and sees what it uses.
+async fn preview(ctx: &PageContext, selection: &Selection) -> Result<Vec<Use>, Problem> {
+    let Some(caller) = ctx.caller() else {
+        return Ok(Vec::new());
+    };
     let dry_run = DryRunQuery {
         user: None,
         for_guest: false,
@@ -211,9 +221,9 @@ async fn refusal_preview(ctx: &PageContext, selection: &Selection) -> Option<Pro
     let local = mesto_service::Consistency::LOCAL;
     let checked = match ctx.service().check(caller, local, &dry_run).await {
         Ok(checked) => checked.value,
-        Err(failure @ (Failure::Refused(_) | Failure::Fields(_))) => return Some(failure.into()),
+        Err(failure @ (Failure::Refused(_) | Failure::Fields(_))) => return Err(failure.into()),
         // Whether it goes is then seen when it is tried.
-        Err(_) => return None,
+        Err(_) => return Ok(Vec::new()),
     };
     let findings = checked
         .intervals
@@ -223,7 +233,7 @@ async fn refusal_preview(ctx: &PageContext, selection: &Selection) -> Option<Pro
         Verdict::Broken(refusal) => Some(Failure::refused(refusal, 0).into()),
         Verdict::Satisfied | Verdict::Open => None,
     });
-    broken.into_iter().next()
+    broken.into_iter().next().map_or(Ok(checked.uses), Err)
 }
 
 fn bad_choice(ctx: &PageContext, space: &str, query: &str, bad: &BadChoice) -> Response<Body> {
@@ -287,9 +297,10 @@ fn confirm_main(
     day: &Day,
     (hall, desk): (&Hall, &Desk),
     selection: &Selection,
-    (refusal_preview, moving): (Option<&Problem>, Option<&Booking>),
+    (preview, moving): (Result<&[Use], &Problem>, Option<&Booking>),
+    fitting: Option<Markup>,
 ) -> Markup {
-    let locale = &ctx.locale;
+    let (locale, refusal_preview, uses) = (&ctx.locale, preview.err(), preview.unwrap_or_default());
     let question = match moving {
         None => locale.t_of("confirm-title", desk.kind(), &[]),
         Some(booking) => {
@@ -331,8 +342,11 @@ fn confirm_main(
                         p { (explanation(locale, problem)) }
                         @if let Some(own) = own_booking(problem) { p { a href={ "/bookings/" (own) } { (locale.t("see-that-booking")) } } }
                     }
+                    @if let Some(fitting) = fitting { p { (fitting) } }
                 } @else {
+                    (allowances::uses(locale, uses))
                     form method="post" action=(action) data-send {
+                        (overage::accepted(uses))
                         (ctx.hidden_fields())
                         input type="hidden" name="desk" value=(desk.id);
                         input type="hidden" name="starts_at" value=(links::instant(selection.from));
@@ -404,6 +418,9 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
         Ok(info) => info,
         Err(failure) => return book_again(&ctx, &form, failure),
     };
+    if let Some(warning) = overage::warning(&ctx, &form, &overage::of_new(&wanted, false)).await {
+        return Ok(warning);
+    }
     let keyed = form.write();
     let call = || ctx.service().book_with(&caller, &keyed, wanted, &info);
     let (booked, waited) = write(call).await;
@@ -437,6 +454,16 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
             .starts_at
             .map(|picked| kept_start(&known.value, desk, picked));
     }
+    let dry_run = DryRunQuery {
+        user: None,
+        for_guest: false,
+        moving: Some(id),
+        desk: wanted.desk,
+        spans: Vec::from_iter(wanted.starts_at.map(|at| (at, wanted.ends_at))),
+    };
+    if let Some(warning) = overage::warning(&ctx, &form, &dry_run).await {
+        return Ok(warning);
+    }
     let keyed = form.write();
     let call = || ctx.service().move_booking(&caller, &keyed, wanted);
     let (moved, waited) = write(call).await;
@@ -446,29 +473,11 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
     }
 }
 
-/// The link that books the start of a time, as far as the member's allowance reaches, and that part in words.
-async fn what_fits(
-    ctx: &PageContext,
-    desk: &Desk,
-    space: &Space,
-    time: TimeRange,
-) -> Option<(String, String)> {
-    let (slug, zone) = (space.details.slug.as_str(), &space.details.time_zone);
-    let which =
-        mesto_service::spaces::day::WhichDay::On(crate::shared::dates::local_date(time.from, zone));
-    let day = ctx
-        .service()
-        .day(
-            ctx.caller(),
-            mesto_service::Consistency::LOCAL,
-            slug,
-            which,
-            None,
-        )
-        .await
-        .ok()?
-        .value;
-    let limit = Some(time.from.plus_ms(day.allowance_ms?)).filter(|limit| *limit < time.to)?;
+/// The link that books the start of a time, as far as the member's allowances reach.
+fn what_fits(ctx: &PageContext, day: &Day, desk: &Desk, time: TimeRange) -> Option<Markup> {
+    let (slug, zone) = (&day.space.details.slug, &day.space.details.time_zone);
+    let limit = Some(time.from.plus_ms(*day.allowance_ms.get(&desk.kind())?))
+        .filter(|limit| *limit < time.to)?;
     let ends = day.slots_of(desk).map(|slot| slot.interval.ends());
     let part =
         mesto_booking::Interval::new(time.from, ends.filter(|at| *at <= limit).max()?).ok()?;
@@ -477,10 +486,13 @@ async fn what_fits(
         ("starts_at", links::instant(part.starts())),
         ("ends_at", links::instant(part.ends())),
     ];
-    Some((
-        links::with_query(&format!("/spaces/{slug}/book"), pairs),
-        ctx.locale.span(part, zone),
-    ))
+    let text = ctx.locale.t_with(
+        "book-what-fits",
+        &[("when", ctx.locale.span(part, zone).into())],
+    );
+    Some(
+        html! { a.button.main href=(links::with_query(&format!("/spaces/{slug}/book"), pairs)) { (text) } },
+    )
 }
 
 pub(crate) fn done(id: BookingId, what: &str, waited: bool) -> Response<Body> {
@@ -528,7 +540,20 @@ pub(crate) async fn conflict_page(
         .zip(time)
         .filter(|_| is_over_limit && moving.is_none())
     {
-        Some(((desk, space), time)) => what_fits(ctx, desk, space, time).await,
+        Some(((desk, space), time)) => {
+            let which = WhichDay::On(dates::local_date(time.from, &space.details.time_zone));
+            let local = mesto_service::Consistency::LOCAL;
+            let day = ctx.service().day(
+                ctx.caller(),
+                local,
+                space.details.slug.as_str(),
+                which,
+                None,
+            );
+            day.await
+                .ok()
+                .and_then(|day| what_fits(ctx, &day.value, desk, time))
+        }
         None => None,
     };
     let main = html! {
@@ -569,7 +594,7 @@ pub(crate) async fn conflict_page(
                 @if problem.code() == Code::AlreadyWaiting { a.button.main href="/waitlist" { (locale.t("waitlist")) } }
                 @if let (Some((_, space)), None) = (&place, moving) { (waitlist_button(ctx, &space.details.slug, &problem, wanted)) }
                 @if let (Some((desk, space)), Code::UserAlreadyBooked, None) = (&place, problem.code(), moving) { (guests::link(ctx, space, Some(desk), time)) }
-                @if let Some((link, when)) = fitting { a.button.main href=(link) { (locale.t_with("book-what-fits", &[("when", when.into())])) } }
+                @if let Some(fitting) = fitting { (fitting) }
                 @if is_over_limit { a.button href="/bookings" { (locale.t("nav-bookings")) } }
                 @else { a.button href=(others) { (locale.t_of("another-desk", kind, &[])) } }
             }

@@ -1,5 +1,6 @@
 //! Group booking pages: choosing desks near each other, then who sits where.
 
+use mesto_service::bookings::booking::NewBooking;
 use std::collections::BTreeSet;
 
 use axum::{
@@ -33,6 +34,7 @@ use mesto_service::bookings::groups::NewGroup;
 
 use crate::{
     PageError, PageResult,
+    memberships::overage,
     shared::picker,
     shared::{
         calls::{read, write},
@@ -292,6 +294,22 @@ fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
     }
 }
 
+/// A colleague's overage is not the organiser's to know. The colleague's email says it, and the seat can be declined.
+async fn overage_of_own_seat(
+    ctx: &PageContext,
+    form: &Form,
+    wanted: &NewGroup,
+) -> Option<axum::response::Response> {
+    let own = wanted.seats.iter().find(|seat| seat.email.is_none())?;
+    let booking = NewBooking {
+        user: None,
+        desk: own.desk,
+        starts_at: wanted.starts_at,
+        ends_at: wanted.ends_at,
+    };
+    overage::warning(ctx, form, &overage::of_new(&booking, false)).await
+}
+
 /// Books all of them, or none.
 pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
@@ -304,6 +322,9 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let booked = match with_addresses(&ctx, &form).await {
         Ok(wanted) => {
             let service = ctx.service();
+            if let Some(warning) = overage_of_own_seat(&ctx, &form, &wanted).await {
+                return Ok(warning);
+            }
             let call = || service.book_group(&caller, &keyed, &wanted);
             write(call).await.0
         }

@@ -17,6 +17,7 @@ use super::{
 };
 use crate::{
     PageError, PageResult,
+    memberships::overage,
     shared::{
         calls::write,
         context::PageContext,
@@ -147,6 +148,10 @@ pub(crate) async fn create(ctx: PageContext, Path(space): Path<String>, form: Fo
             day_form::wanted(&ctx, &caller, &space, &value).await?,
             form.write(),
         );
+        if let Some(warning) = overage::warning(&ctx, &form, &overage::of_new(&wanted, true)).await
+        {
+            return Ok(warning);
+        }
         let (booked, waited) =
             write(|| ctx.service().book_with(&caller, &keyed, wanted, &info)).await;
         Ok(done(booked?.value.details.booking.id, "booked", waited))

@@ -9,6 +9,7 @@ use mesto_api::{
     bookings::wire::series::{SeriesCancelRequest, SeriesRequest},
     problem::{Code, Problem},
 };
+use mesto_booking::spaces::desk_kind::DeskKind;
 use mesto_booking::{
     Instant,
     bookings::{
@@ -27,6 +28,7 @@ use mesto_service::{
 use super::{groups::is_open, row, week::Week};
 use crate::{
     PageError, PageResult,
+    memberships::overage,
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -182,7 +184,7 @@ fn form_main(ctx: &PageContext, when: &SelectedTime, desk: &Desk, sent: &Sent<'_
                 p { (locale.t_with("series-first", &[("date", locale.date(day.date).into())])) }
                 (frequency(ctx, when, sent))
                 (until.show(ctx, sent.problem))
-                p #total role="status" { (total(ctx, when, sent, &until.value)) }
+                p #total role="status" { (total(ctx, when, desk.kind(), sent, &until.value)) }
                 button.small name="apply" value="yes" formnovalidate { (locale.t("series-recount")) }
                 button.main { (icon("check")) (locale.t(if is_refused { "series-without" } else { "series-book" })) }
             }
@@ -212,7 +214,13 @@ fn week_times(ctx: &PageContext, when: &SelectedTime, week: &Week) -> Markup {
 
 /// The number of bookings that the form asks for, their length together, and what is left of the member's allowance. Days on
 /// which the desk is closed may make it fewer.
-fn total(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>, until: &str) -> String {
+fn total(
+    ctx: &PageContext,
+    when: &SelectedTime,
+    kind: DeskKind,
+    sent: &Sent<'_>,
+    until: &str,
+) -> String {
     let (locale, first, except) = (&ctx.locale, when.day.date, sent.except());
     let days = until
         .parse()
@@ -238,7 +246,7 @@ fn total(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>, until: &str) -
             ("time", locale.length(length_ms).into()),
         ],
     );
-    match when.day.allowance_ms {
+    match when.day.allowance_ms.get(&kind).copied() {
         Some(left) => format!(
             "{total} {}",
             locale.t_with("series-left", &[("time", locale.length(left).into())])
@@ -304,6 +312,11 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let booked = match series_of(&ctx, &form).await {
         Ok(wanted) => {
             let service = ctx.service();
+            if let Some(warning) =
+                overage::warning_of(&ctx, &form, &service.series_uses(&caller, &wanted))
+            {
+                return Ok(warning);
+            }
             let call = || service.book_series(&caller, &keyed, &wanted);
             write(call).await.0
         }

@@ -113,6 +113,7 @@ fn working_day(day: &Day, open: TimeRange, days: usize) -> TimeRange {
     let from = nine.map_or(open.from, |slot| slot.interval.starts());
     let share_ms = day
         .allowance_ms
+        .get(&DeskKind::Desk)
         .map_or(u64::MAX, |left| left / days.max(1) as u64);
     let longest = day.space.details.rules.longest_slots;
     let ends = slots

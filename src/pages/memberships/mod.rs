@@ -1,16 +1,23 @@
-//! The membership page: a member's plan with the hours that are left, and their assigned desks.
+//! The membership page: a member's plan with what is left of it, and their assigned desks.
 
+pub(crate) mod allowances;
 pub(crate) mod desks;
+pub(crate) mod overage;
+pub(crate) mod team;
+pub(crate) mod team_booking;
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_booking::{
-    ids::ZoneId, instant::HOUR_MS, memberships::plan::MembershipPlan, spaces::desk_kind::DeskKind,
+    ids::ZoneId,
+    instant::HOUR_MS,
+    memberships::{allowance::Unit, charges::Source, plan::MembershipPlan},
+    spaces::desk_kind::DeskKind,
     statistics::Month,
 };
 use mesto_service::{
     Consistency, Failure,
-    memberships::plans::{Allowance, Place},
+    memberships::{balances::MemberMonth, plans::Place, usage::Used},
 };
 
 use self::desks::Refused;
@@ -21,6 +28,7 @@ use crate::{
         context::PageContext,
         i18n,
         layout::{NavItem, Page},
+        links,
         locale::Locale,
     },
 };
@@ -47,15 +55,23 @@ async fn page(ctx: &PageContext, done: Option<&str>, refused: Option<&Refused<'_
         h1 { (locale.t("membership")) }
         @if let Some(done) = done { div.banner.done role="status" { strong { (locale.t(done)) } } }
         div.cards {
+            @for month in [allowance, &next].into_iter().filter(|it| !it.balances.is_empty() || it.left_ms().is_some()) {
+                section.card data-month=(month.month) {
+                    h2 { (month_name(locale, month.month)) }
+                    (allowances::balances(locale, &month.balances))
+                    @if let Some(left) = hours_left(locale, month) { p { (left) } }
+                }
+            }
             section.card {
                 @if let Some(plan) = &allowance.plan {
                     h2 { (plan.name) }
                     (terms(locale, plan, &places))
-                    @for left in [allowance, &next].into_iter().filter_map(|it| hours_left(locale, it)) { p { (left) } }
                 } @else {
                     h2 { (locale.t("membership-no-plan")) }
-                    p { (locale.t("membership-no-plan-why")) }
+                    @if allowance.team.is_none() { p { (locale.t("membership-no-plan-why")) } }
                 }
+                @if let Some(next) = next_plan(locale, allowance) { p { (next) } }
+                @if let Some(team) = &allowance.team { p { (locale.t("team")) ": " a.user-text href=(team::PATH) { (team) } } }
             }
             @for desk in &desks { (desks::card(ctx, desk, refused)) }
         }
@@ -66,7 +82,7 @@ async fn page(ctx: &PageContext, done: Option<&str>, refused: Option<&Refused<'_
     Ok(page.status(status.unwrap_or_default()).show(ctx))
 }
 
-/// A line for other pages, with the hours left in a month and a link here. Empty for a member without a plan or a desk.
+/// A line for other pages, with what is left in a month and a link here. Empty for a member without a plan, a team or a desk.
 pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<Markup, Failure> {
     let Some(caller) = ctx.caller() else {
         return Ok(html! {});
@@ -74,21 +90,35 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
     let (service, locale, local) = (ctx.service(), &ctx.locale, Consistency::LOCAL);
     let allowance = service.allowance(caller, local, month).await?.value;
     let desks = service.own_desks(caller, local).await?.value;
+    let invitations = service.my_team_invitations(caller, local).await?.value;
+    // Spent passes are listed on the membership page only.
+    let balances = allowance
+        .balances
+        .iter()
+        .filter(|it| !matches!(it.source, Source::Pass(_)) || it.left() != Some(0));
     Ok(html! {
-        @if allowance.plan.is_some() || !desks.is_empty() {
+        @for (_, team) in invitations.iter().take(1).filter(|_| allowance.team.is_none()) {
+            div.banner { p.user-text { (locale.t_with("team-invited", &[("team", team.to_string().into())])) } a.button.small href=(team::PATH) { (locale.t("team-answer")) } }
+        }
+        @if allowance.plan.is_some() || allowance.team.is_some() || !allowance.balances.is_empty() || !desks.is_empty() {
             div.banner data-membership {
                 p {
                     @if let Some(plan) = &allowance.plan { strong { (plan.name) } ". " }
                     @if let Some(left) = hours_left(locale, &allowance) { (left) " " }
+                    @for balance in balances {
+                        (allowances::kinds(locale, balance.allowance.kinds)) " (" (locale.t(&format!("allowance-of-{}", balance.source.name()))) "): "
+                        (allowances::left(locale, balance)) ". "
+                    }
                     @for own in &desks { (desks::title(locale, own)) ". " }
                 }
                 a.button.small href="/membership" { (locale.t("membership")) }
+                @if allowance.team.is_some() { a.button.small href=(team::PATH) { (locale.t("team")) } }
             }
         }
     })
 }
 
-fn hours_left(locale: &Locale, allowance: &Allowance) -> Option<String> {
+fn hours_left(locale: &Locale, allowance: &MemberMonth) -> Option<String> {
     let hours = allowance.plan.as_ref()?.hours_per_month?;
     let with = [
         ("month", month_name(locale, allowance.month).into()),
@@ -96,6 +126,63 @@ fn hours_left(locale: &Locale, allowance: &Allowance) -> Option<String> {
         ("total", locale.length(u64::from(hours) * HOUR_MS).into()),
     ];
     Some(locale.t_with("membership-left", &with))
+}
+
+/// The sentence about a change of plan that is entered ahead.
+pub(crate) fn next_plan(locale: &Locale, membership: &MemberMonth) -> Option<String> {
+    let (from, plan) = membership.next_plan.as_ref()?;
+    let plan = plan
+        .as_ref()
+        .map_or_else(|| locale.t("membership-no-plan"), ToString::to_string);
+    Some(locale.t_with(
+        "next-plan-is",
+        &[
+            ("month", month_name(locale, *from).into()),
+            ("plan", plan.into()),
+        ],
+    ))
+}
+
+/// A month between the links to the one before and the one after, which set the parameter `month` of `url`.
+pub(crate) fn month_links(locale: &Locale, url: &str, month: Month) -> Markup {
+    html! {
+        nav.tabs aria-label=(locale.t("usage-month")) {
+            @for other in month.previous().into_iter().chain([month, month.next()]) {
+                a href=(links::replacing(url, "month", Some(&other.to_string()))) aria-current=[(other == month).then_some("true")] { (month_name(locale, other)) }
+            }
+        }
+    }
+}
+
+/// The days and hours of each kind in a month, such as "Desks: 4 days, 30 h".
+pub(crate) fn booked_kinds(locale: &Locale, used: &Used) -> String {
+    let part = |kind| {
+        let days = allowances::quantity(locale, Unit::Days, used.days(kind));
+        let hours = allowances::quantity(locale, Unit::Hours, used.booked_minutes(kind, false));
+        format!("{}: {days}, {hours}", kind_name(locale, kind))
+    };
+    let mut parts = Vec::from_iter(
+        DeskKind::ALL
+            .into_iter()
+            .filter(|kind| used.days(*kind) > 0)
+            .map(part),
+    );
+    let guests: u64 = DeskKind::ALL
+        .iter()
+        .map(|kind| used.booked_minutes(*kind, true))
+        .sum();
+    if guests > 0 {
+        parts.push(format!(
+            "{}: {}",
+            locale.t("usage-guests"),
+            allowances::quantity(locale, Unit::Hours, guests)
+        ));
+    }
+    if parts.is_empty() {
+        "–".to_owned()
+    } else {
+        parts.join(" · ")
+    }
 }
 
 /// Such as "Mar 2026".
@@ -145,7 +232,14 @@ pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[Place]) ->
             dt { (locale.t("membership-spaces")) } dd { (list(plan.spaces.is_empty(), spaces.collect())) }
             dt { (locale.t("membership-zones")) } dd { (list(plan.zones.is_empty(), zones.collect())) }
             dt { (locale.t("membership-kinds")) } dd { (list(plan.kinds.is_empty(), kinds.collect())) }
-            dt { (locale.t("membership-hours")) } dd { (hours.unwrap_or_else(|| locale.t("membership-unlimited"))) }
+            @if !plan.allowances().is_empty() {
+                dt { (locale.t("allowances-monthly")) }
+                dd { @for allowance in plan.allowances() { div { (allowances::describe(locale, allowance)) } } }
+            }
+            @if plan.charges_guests.0.is_some() { dt { (locale.t("usage-guests")) } dd { (locale.t("allowance-guests-charged")) } }
+            @if hours.is_some() || plan.allowances().is_empty() {
+                dt { (locale.t("membership-hours")) } dd { (hours.unwrap_or_else(|| locale.t("membership-unlimited"))) }
+            }
         }
     }
 }

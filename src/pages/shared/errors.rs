@@ -216,6 +216,15 @@ pub fn explanation(locale: &Locale, problem: &Problem) -> String {
     {
         return locale.t_with("upload-too-large", &[("size", (bytes >> 20).into())]);
     }
+    if let Some(quota) = problem
+        .member("quota")
+        .filter(|it| it["kind"] == "allowance")
+    {
+        return allowance_refusal(locale, quota);
+    }
+    if problem.member("is_default").is_some() {
+        return locale.t("default-plan-in-use");
+    }
     let id = message(locale, problem, "-why");
     if !i18n::has_message(locale.language, &id) {
         return String::new();
@@ -258,6 +267,44 @@ pub fn explanation(locale: &Locale, problem: &Problem) -> String {
     )
 }
 
+/// Says how much would still fit.
+fn allowance_refusal(locale: &Locale, quota: &serde_json::Value) -> String {
+    use crate::memberships::{allowances::quantity, kind_name, month_name};
+    use mesto_booking::memberships::allowance::Unit;
+    let text = |name: &str| quota[name].as_str().unwrap_or_default();
+    let left = [(Unit::Days, "left_days"), (Unit::Hours, "left_minutes")].into_iter();
+    let left = left.filter_map(|(unit, name)| {
+        quota[name]
+            .as_u64()
+            .filter(|it| *it > 0)
+            .map(|it| quantity(locale, unit, it))
+    });
+    let left = Vec::from_iter(left).join(" + ");
+    let id = if left.is_empty() {
+        "allowance-nothing-left"
+    } else {
+        "allowance-only-left"
+    };
+    locale.t_with(
+        id,
+        &[
+            (
+                "kinds",
+                kind_name(locale, text("desk_kind").parse().unwrap_or_default()).into(),
+            ),
+            (
+                "month",
+                text("month")
+                    .parse()
+                    .map(|it| month_name(locale, it))
+                    .unwrap_or_default()
+                    .into(),
+            ),
+            ("left", left.into()),
+        ],
+    )
+}
+
 /// Why one booking of a group or series is refused. Another user's bookings and quota are reported only as a conflict.
 #[must_use]
 pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
@@ -266,6 +313,7 @@ pub fn of_part(locale: &Locale, part: &RefusedPart) -> String {
         Refusal::UserAlreadyBooked { .. }
         | Refusal::QuotaExceeded(_)
         | Refusal::NotInPlan
+        | Refusal::TeamsOnly
         | Refusal::EmailUnverified
             if part.is_anothers =>
         {

@@ -9,6 +9,7 @@ use super::{DeskState, find};
 use crate::{
     PageError, PageResult,
     bookings::{conflict_page, done},
+    memberships::overage,
     shared::{calls::write, context::PageContext, form::Form, links, notice::Notice},
 };
 
@@ -70,6 +71,9 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
         starts_at: time.from,
         ends_at: Some(time.to),
     };
+    if let Some(warning) = overage::warning(&ctx, &form, &overage::of_new(&wanted, false)).await {
+        return Ok(warning);
+    }
     let keyed = form.write();
     match write(|| ctx.service().book(&caller, &keyed, wanted)).await {
         (Ok(booked), waited) => Ok(done(booked.value.details.booking.id, "booked", waited)),

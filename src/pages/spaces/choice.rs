@@ -566,7 +566,8 @@ fn offered_end(day: &Day, from: Instant) -> Instant {
         let fits = taken < least
             || day
                 .allowance_ms
-                .is_none_or(|left| slot.interval.ends().ms_since(from) <= left);
+                .get(&mesto_booking::spaces::desk_kind::DeskKind::Desk)
+                .is_none_or(|left| slot.interval.ends().ms_since(from) <= *left);
         if slot.interval.starts() == to && taken < wanted && fits {
             to = slot.interval.ends();
             taken += 1;

@@ -3,6 +3,10 @@
 //! Passwords are hashed before anything is proposed. With an `Idempotency-Key` a retried registration gets the account that the
 //! first attempt made.
 
+use mesto_booking::{
+    memberships::{pass::Pass, team::TeamInvitation},
+    text::Name,
+};
 use std::net::IpAddr;
 
 use mesto_booking::{
@@ -70,6 +74,10 @@ pub struct Export {
     pub feed_since: Option<Instant>,
     pub waits: Vec<Waiting>,
     pub plan: Option<MembershipPlan>,
+    pub passes: Vec<Pass>,
+    /// The name of the team.
+    pub team: Option<Name>,
+    pub team_invitations: Vec<TeamInvitation>,
     pub desks: Vec<AssignedDesk>,
     /// Bookings, newest first.
     pub bookings: Vec<ShownBooking>,
@@ -422,6 +430,17 @@ fn identity(view: &ReadView<'_>, user: User) -> Export {
         feed_since: query::feed(view.store, user.id).map(|feed| feed.created_at),
         waits: query::waits_of_user(view.store, user.id),
         plan: query::plan_of_user(view.store, user.id),
+        passes: query::passes(view.store, user.id),
+        team: user
+            .team()
+            .and_then(|id| query::team(view.store, id))
+            .map(|it| it.name),
+        team_invitations: user
+            .email
+            .iter()
+            .filter(|_| !mesto_booking::accounts::unproven::is_stranger(view.store, &user))
+            .flat_map(|it| query::team_invitations_to(view.store, it))
+            .collect(),
         desks: desks_of(view, user.id),
         bookings: Vec::new(),
         truncated: false,

@@ -9,9 +9,9 @@ use mesto_booking::{
         account::{Role, User, UserStatus},
         unproven::is_stranger,
     },
-    ids::{MembershipPlanId, UserId},
+    ids::{MembershipPlanId, TeamId, UserId},
     imports::needs_invitation,
-    memberships::plan::MembershipPlan,
+    memberships::{pass::Pass, plan::MembershipPlan, team::Team},
     query::{self, MAX_PAGE_ITEMS, Page, UserCursor, UserFilter},
     text::{DisplayName, Email},
 };
@@ -22,7 +22,9 @@ use crate::{
     collation::compare,
     memberships::{
         assignments::{AssignedDesk, desks_of},
-        plans::{Allowance, allowance, plan_named},
+        balances::{MemberMonth, member_month},
+        plans::plan_named,
+        teams::team_named,
     },
     text::{AddressPrefix, PersonSearch},
 };
@@ -37,6 +39,8 @@ pub struct UserSearch {
     pub words: PersonSearch,
     /// A membership plan by id or name, or `none` for accounts without one.
     pub plan: Option<String>,
+    /// A team, named in the same way.
+    pub team: Option<String>,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -61,6 +65,7 @@ pub struct Window {
 pub struct Directory {
     /// The accounts in the window, each with whether it still needs its invitation.
     pub rows: Vec<(User, bool)>,
+    pub teams: Vec<Team>,
     pub plans: Vec<MembershipPlan>,
     /// The number of accounts that the search finds.
     pub found: usize,
@@ -83,7 +88,9 @@ pub struct MemberDetails {
     pub user: User,
     pub plans: Vec<MembershipPlan>,
     /// The plan and the booked time of the current month.
-    pub allowance: Allowance,
+    pub allowance: MemberMonth,
+    pub teams: Vec<Team>,
+    pub passes: Vec<Pass>,
     pub desks: Vec<AssignedDesk>,
     pub needs_invitation: bool,
     pub has_second_factor: bool,
@@ -102,6 +109,7 @@ pub struct Suggestion {
 struct Matcher<'a> {
     search: &'a UserSearch,
     plan: Option<Option<MembershipPlanId>>,
+    team: Option<Option<TeamId>>,
     prefix: Option<AddressPrefix>,
 }
 
@@ -115,8 +123,16 @@ impl<'a> Matcher<'a> {
                 None if name != "none" => Err(Failure::NotFound("membership plan")),
                 found => Ok(found.map(|plan| plan.id)),
             });
+        let team = search
+            .team
+            .as_deref()
+            .map(|name| match team_named(view, name) {
+                None if name != "none" => Err(Failure::NotFound("team")),
+                found => Ok(found.map(|team| team.id)),
+            });
         Ok(Self {
             search,
+            team: team.transpose()?,
             plan: plan.transpose()?,
             prefix: search.filter.email.as_deref().map(AddressPrefix::new),
         })
@@ -126,6 +142,7 @@ impl<'a> Matcher<'a> {
         let has_prefix = |prefix: &AddressPrefix| user.email.iter().any(|it| prefix.matches(it));
         self.search.filter.takes(user)
             && self.plan.is_none_or(|plan| user.plan.0 == plan)
+            && self.team.is_none_or(|team| user.team() == team)
             && self.prefix.as_ref().is_none_or(has_prefix)
             && self.search.words.matches(&[user.name(), address(user)])
     }
@@ -150,6 +167,12 @@ fn may_search(view: &ReadView<'_>, role: Role) -> bool {
 
 fn require_directory(view: &ReadView<'_>) -> Result<(), Failure> {
     sees_members(view).then_some(()).ok_or(Failure::Forbidden)
+}
+
+/// The account with this id or email, for a caller who may open accounts.
+pub(crate) fn member_named(view: &ReadView<'_>, name: &str) -> Result<User, Failure> {
+    require_directory(view)?;
+    user_named(view, name).ok_or(Failure::NotFound("user"))
 }
 
 fn address(user: &User) -> &str {
@@ -185,7 +208,8 @@ impl Service {
             email: matcher.prefix.as_ref().map(|it| it.stored.clone()),
             ..search.filter
         };
-        let is_narrow = matcher.plan.is_some() || !search.words.is_empty();
+        let is_narrow =
+            matcher.plan.is_some() || matcher.team.is_some() || !search.words.is_empty();
         let (pages, step) = if is_narrow {
             (PAGES_MAX, MAX_PAGE_ITEMS)
         } else {
@@ -227,10 +251,10 @@ impl Service {
         window: Window,
     ) -> Result<Indexed<Directory>, Failure> {
         let first = self.read(staff, consistency, |view| {
-            Matcher::new(view, search).map(|it| (it, plans_by_name(view)))
+            Matcher::new(view, search).map(|it| (it, plans_by_name(view), teams_by_name(view)))
         });
         let Indexed {
-            value: (matcher, plans),
+            value: (matcher, plans, teams),
             index,
         } = first.await?.transpose()?;
         let (mut users, mut totals) = (Vec::new(), Totals::default());
@@ -277,6 +301,7 @@ impl Service {
         });
         let value = Directory {
             rows: rows?.value,
+            teams,
             plans,
             found,
             totals,
@@ -340,14 +365,15 @@ impl Service {
         name: &str,
     ) -> Result<Indexed<MemberDetails>, Failure> {
         let read = self.read(staff, consistency, |view| {
-            require_directory(view)?;
-            let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
+            let user = member_named(view, name)?;
             let mut desks = desks_of(view, user.id);
             desks.retain(|it| view.caller.is_none_or(|caller| caller.manages(it.space.id)));
             let factor = query::second_factor(view.store, user.id);
             Ok(MemberDetails {
                 plans: plans_by_name(view),
-                allowance: allowance(view, user.id, None),
+                allowance: member_month(view, user.id, None),
+                teams: teams_by_name(view),
+                passes: query::passes(view.store, user.id),
                 desks,
                 needs_invitation: needs_invitation(view.store, &user),
                 has_second_factor: factor.is_some_and(|it| it.confirmed_at.is_some()),
@@ -410,4 +436,10 @@ fn plans_by_name(view: &ReadView<'_>) -> Vec<MembershipPlan> {
     let mut plans = query::membership_plans(view.store);
     crate::collation::sort_by_name(&mut plans, |plan| plan.name.as_str());
     plans
+}
+
+fn teams_by_name(view: &ReadView<'_>) -> Vec<Team> {
+    let mut teams = query::teams(view.store);
+    crate::collation::sort_by_name(&mut teams, |team| team.name.as_str());
+    teams
 }

@@ -15,6 +15,7 @@ use mesto_booking::{
 use super::{invites::RequestedRole, passwords::Password};
 use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
+    memberships::teams::MembershipRequest,
     text::{self},
     write::outcome,
 };
@@ -29,6 +30,7 @@ pub struct UserChange {
     /// The membership plan from now on, by id or name, or none.
     pub plan: Option<Option<String>>,
     pub details: DetailsChange,
+    pub membership: MembershipRequest,
     /// Only if the account still has this version.
     pub expected_version: Option<u32>,
 }
@@ -84,14 +86,18 @@ impl Service {
             role,
             disabled,
             plan,
-            details,
+            mut details,
+            membership,
             expected_version,
         } = change;
         let found = self.read_as_admin(admin, |view| {
             let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
-            if matches!(plan, Some(Some(_))) {
+            let gives = matches!(membership.team, Some(Some(_)))
+                || matches!(membership.next_plan, Some(Some((Some(_), _))));
+            if gives || matches!(plan, Some(Some(_))) || membership.manages_team == Some(true) {
                 check_recipient(view, name, &user)?;
             }
+            details.membership = membership.resolve(view, user.id)?;
             Ok(user)
         });
         let found = found.await.and_then(Indexed::transpose);
@@ -101,7 +107,7 @@ impl Service {
         };
         let plan = match &plan {
             Some(Some(name)) => self
-                .plan_for_user(admin, name)
+                .plan_for_user(admin, "/plan", name)
                 .await
                 .map(|id| Some(Some(id))),
             Some(None) => Ok(Some(None)),

@@ -1,6 +1,6 @@
 //! Bookings, series, waitlist entries and dry runs for a user who is named by email address.
 //!
-//! Only those who manage the space's bookings learn whether an address has an account. A retried write gets its first response,
+//! Only those who manage the space's bookings learn whether an address has an account; a team's manager finds its members. A retried write gets its first response,
 //! even if the address no longer has an account.
 
 use mesto_booking::{
@@ -129,7 +129,9 @@ impl Service {
             let user = query::user_by_email(view.store, address);
             let is_own = user.as_ref().is_some_and(|user| user.id == caller.user);
             let may = space.map_or(caller.role != Role::Member, |space| caller.manages(space));
-            if !is_own && !may {
+            let team = query::managed_team(view.store, caller.actor());
+            let is_in_team = team.is_some() && user.as_ref().is_some_and(|it| it.team() == team);
+            if !is_own && !may && !is_in_team {
                 return Err(Failure::Forbidden);
             }
             space.ok_or(Failure::NotFound(kind))?;

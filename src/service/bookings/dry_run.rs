@@ -6,10 +6,11 @@
 use mesto_booking::{
     Actor, Instant, Interval, Refusal,
     bookings::{
-        dry_run::{Finding, Question, check},
-        judge::Rule,
+        dry_run::{Finding, Question, check, uses},
+        judge::{Rule, Verdict},
     },
     ids::{BookingId, DeskId, UserId},
+    memberships::balance::Use,
     query,
     reply::Kind,
     text::TimeZoneName,
@@ -17,7 +18,7 @@ use mesto_booking::{
 
 use super::{
     booking::forbidden_first,
-    placement::{beyond_the_calendar, for_move, in_list, interval},
+    placement::{for_move, in_list, interval, place_in},
     running::moved_span,
 };
 use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, spaces::schedule::Schedule};
@@ -44,6 +45,8 @@ pub struct DryRunResult {
     pub time_zone: TimeZoneName,
     /// Each interval with the verdict of every rule, in order of precedence.
     pub intervals: Vec<(Interval, Vec<Finding>)>,
+    /// The allowances that the intervals which pass would use together.
+    pub uses: Vec<Use>,
 }
 
 impl Service {
@@ -90,6 +93,7 @@ fn judge(
     let space = space.for_zone(query::zone_rules(view.store, &known).as_ref());
     let schedule = Schedule::of(&space)?;
     let mut intervals = Vec::with_capacity(wanted.spans.len());
+    let mut passed = Vec::new();
     for (number, (starts_at, ends_at)) in wanted.spans.iter().enumerate() {
         let (starts_at, ends_at) = match &booking {
             Some(booking) => moved_span(
@@ -104,7 +108,7 @@ fn judge(
             ),
         };
         let placed = interval(starts_at, ends_at, "/ends_at")
-            .and_then(|interval| schedule.place(interval).ok_or_else(beyond_the_calendar));
+            .and_then(|interval| place_in(view.format, &schedule, interval));
         let mut placement = placed.map_err(|failure| in_list(failure, "/intervals", number))?;
         if let Some(booking) = &booking {
             placement = for_move(view, booking, desk, placement)?;
@@ -113,9 +117,15 @@ fn judge(
             check(view.store, view.now, view.format, &question, &placement).map_err(refused)?;
         // It was placed by the very state that it is judged by.
         findings.retain(|finding| finding.rule != Rule::Schedule);
+        if findings.iter().all(|it| it.verdict == Verdict::Satisfied) {
+            passed.push(placement);
+        }
         intervals.push((placement.interval, findings));
     }
+    // A booking moves to one place only.
+    passed.truncate(if booking.is_some() { 1 } else { passed.len() });
     Ok(DryRunResult {
+        uses: uses(view.store, view.now, view.format, &question, &passed).map_err(refused)?,
         desk,
         time_zone: space.details.time_zone.clone(),
         intervals,

@@ -111,7 +111,7 @@ fn import_rows(view: &ReadView<'_>, space: &str, lines: &[ImportLine]) -> Result
             desk: line.desk,
             interval,
             slots,
-            local,
+            local: schedules[&zone].with_clock_change(view.format, interval, local),
         });
     }
     Ok(Command::ImportBookings {

@@ -21,7 +21,14 @@ pub(crate) fn place_on(
     let schedule = Schedule::of(&space)?;
     let (starts_at, ends_at) = span(&schedule);
     let interval = interval(starts_at, ends_at, "/ends_at")?;
-    schedule.place(interval).ok_or_else(beyond_the_calendar)
+    place_in(view.format, &schedule, interval)
+}
+
+/// The placement of an interval for a command in the active format.
+pub(crate) fn place_in(format: u32, schedule: &Schedule<'_>, interval: Interval) -> Placed {
+    let mut placement = schedule.place(interval).ok_or_else(beyond_the_calendar)?;
+    placement.local = schedule.with_clock_change(format, interval, placement.local);
+    Ok(placement)
 }
 
 /// A desk's space, with the hours and rules of the desk's zone.

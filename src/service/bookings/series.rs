@@ -5,6 +5,10 @@
 //! of the change. A local time that does not exist on a date begins when the hour that is missing would have ended; of two, it is
 //! the earlier; a date that does not exist at all is left out. Each time is then judged like any booking.
 
+use mesto_booking::{
+    bookings::dry_run::{Question, uses},
+    memberships::{balance::Use, charges::Cover},
+};
 use std::collections::BTreeSet;
 
 use mesto_booking::{
@@ -81,6 +85,31 @@ impl Service {
         let user = wanted.user.unwrap_or(caller.user);
         let proposed = proposed.map_err(|failure| forbidden_first(failure, caller, user))?;
         self.show_series(caller, proposed).await
+    }
+
+    /// The allowances that a series would use, by this node's state; none if it cannot be placed or the caller may not book it.
+    #[must_use]
+    pub fn series_uses(&self, caller: &Caller, wanted: &NewSeries) -> Vec<Use> {
+        let question = Question {
+            actor: caller.actor(),
+            for_user: wanted.user,
+            desk: wanted.desk,
+            moving: None,
+            for_guest: false,
+        };
+        let read = self.read_local(|view| match prepare_series(view, wanted).ok()?.command {
+            Command::CreateSeries { occurrences, .. } => {
+                uses(view.store, view.now, view.format, &question, &occurrences).ok()
+            }
+            _ => None,
+        });
+        let uses = read.ok().and_then(|it| it.value).unwrap_or_default();
+        // A series that does not fit is refused, which says more.
+        if uses.iter().any(|it| it.cover == Cover::Excess) {
+            Vec::new()
+        } else {
+            uses
+        }
     }
 
     /// Cancels the bookings of a series that start at `from` or later and can still be given up; cancelling twice changes
@@ -169,7 +198,7 @@ fn prepare_series(view: &ReadView<'_>, wanted: &NewSeries) -> Result<PreparedCom
     let mut occurrences: Vec<Placement> = Vec::with_capacity(times.len());
     for starts_at in times {
         let span = interval(starts_at, schedule.same_end(span, starts_at), "/ends_at")?;
-        occurrences.push(schedule.place(span).ok_or_else(beyond_the_calendar)?);
+        occurrences.push(super::placement::place_in(view.format, &schedule, span)?);
     }
     let last = occurrences.last().map(|placement| placement.local.date);
     let part = |placement: &Placement| RequestedPart {

@@ -14,7 +14,7 @@ use mesto_booking::{
 
 use super::{
     booking::{ShownBooking, forbidden_first},
-    placement::{beyond_the_calendar, interval},
+    placement::interval,
 };
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
@@ -349,9 +349,7 @@ fn place(
     interval: Interval,
 ) -> Result<ZonePlacements, Failure> {
     let on = |space: &Space| -> Result<Placement, Failure> {
-        Schedule::of(space)?
-            .place(interval)
-            .ok_or_else(beyond_the_calendar)
+        super::placement::place_in(view.format, &Schedule::of(space)?, interval)
     };
     let hall = query::hall(view.store, hall).ok_or(Failure::NotFound("hall"))?;
     let mut rules = query::zone_rules_of_space(view.store, space.id);
@@ -371,7 +369,10 @@ mod tests {
 
     #[test]
     fn only_permanent_failures_drop_an_entry() {
-        assert_eq!(settled(Err(beyond_the_calendar())), Some(None));
+        assert_eq!(
+            settled(Err(crate::bookings::placement::beyond_the_calendar())),
+            Some(None)
+        );
         for passing in [
             Failure::Internal("the space's time zone is not known to this node"),
             Failure::NotFound("hall"),

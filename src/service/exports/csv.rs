@@ -161,6 +161,19 @@ impl Csv {
         self.field(&number.map_or(String::new(), |number| number.to_string()));
     }
 
+    /// Writes a number that is given in hundredths. Where the separator is a semicolon, the decimal mark is a comma.
+    pub fn hundredths(&mut self, number: Option<u64>) {
+        let Some(number) = number.filter(|it| it % 100 != 0) else {
+            return self.optional(number.map(|it| it / 100));
+        };
+        let mark = if self.dialect == (Dialect::Spreadsheet { separator: ';' }) {
+            ','
+        } else {
+            '.'
+        };
+        self.field(format!("{}{mark}{:02}", number / 100, number % 100).trim_end_matches('0'));
+    }
+
     pub fn end(&mut self) {
         self.text.push_str("\r\n");
         self.in_line = false;

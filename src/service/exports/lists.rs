@@ -69,7 +69,6 @@ pub(super) fn members(sheet: &mut Sheet, service: &Service) -> Result<(), Failur
             break;
         }
     }
-    // A cluster without phone numbers keeps the released columns.
     let headings = [
         EMAIL,
         NAME,
@@ -78,16 +77,19 @@ pub(super) fn members(sheet: &mut Sheet, service: &Service) -> Result<(), Failur
         SPACE,
         ("status", 12),
         ("phone", 20),
+        ("team", 24),
     ];
-    let width = headings.len() - usize::from(rows.iter().all(|[.., phone]| phone.is_empty()));
-    sheet.header(&headings[..width])?;
+    // A cluster without phone numbers and teams keeps the released columns.
+    let is_used = |at: &usize| *at < 6 || rows.iter().any(|row| !row[*at].is_empty());
+    let columns = Vec::from_iter((0..headings.len()).filter(is_used));
+    sheet.header(&Vec::from_iter(columns.iter().map(|at| headings[*at])))?;
     for row in &rows {
-        sheet.row(row[..width].iter().map(|cell| Text(cell)))?;
+        sheet.row(columns.iter().map(|at| Text(&row[*at])))?;
     }
     Ok(())
 }
 
-fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 7]> {
+fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 8]> {
     let (role, space) = match user.role {
         Role::Member => ("member", None),
         Role::Admin => ("admin", None),
@@ -106,6 +108,11 @@ fn member(view: &ReadView<'_>, user: &User) -> Option<[String; 7]> {
         text(space.map(|space| space.details.slug)),
         status.to_owned(),
         text(user.phone.0.as_ref()),
+        text(
+            user.team()
+                .and_then(|id| query::team(view.store, id))
+                .map(|team| team.name),
+        ),
     ])
 }
 

@@ -1,8 +1,9 @@
-//! Exports of members, desks, bookings and usage as CSV and XLSX files.
+//! Exports of members, desks, bookings, usage and the statement as CSV and XLSX files.
 
 pub mod csv;
 mod lists;
 mod sheet;
+mod statement;
 
 use std::sync::Arc;
 
@@ -24,10 +25,17 @@ pub enum Subject {
     Desks,
     Bookings,
     Usage,
+    Statement,
 }
 
 impl Subject {
-    pub const ALL: [Self; 4] = [Self::Members, Self::Desks, Self::Bookings, Self::Usage];
+    pub const ALL: [Self; 5] = [
+        Self::Members,
+        Self::Desks,
+        Self::Bookings,
+        Self::Usage,
+        Self::Statement,
+    ];
 
     #[must_use]
     pub fn name(self) -> &'static str {
@@ -36,6 +44,7 @@ impl Subject {
             Self::Desks => "desks",
             Self::Bookings => "bookings",
             Self::Usage => "usage",
+            Self::Statement => "statement",
         }
     }
 
@@ -57,13 +66,13 @@ pub enum Format {
 /// The rows to export. Each subject uses the parts that fit it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Selection {
-    /// The id or slug of a space; all spaces if `None`. Not for members.
+    /// The id or slug of a space; all spaces if `None`. Not for members or the statement.
     pub space: Option<String>,
     /// Bookings that start on this local day or later.
     pub from: Option<Date>,
     /// Bookings that start on this local day or earlier.
     pub until: Option<Date>,
-    /// The month of usage; the current one if `None`.
+    /// The month of usage or of the statement; the current one if `None`.
     pub month: Option<Month>,
 }
 
@@ -91,7 +100,7 @@ impl Service {
         let named = selection
             .space
             .as_deref()
-            .filter(|_| subject != Subject::Members);
+            .filter(|_| !matches!(subject, Subject::Members | Subject::Statement));
         let spaces = self.read_as_admin(admin, |view| match named {
             Some(name) => query::space_by_id_or_slug(view.store, name).map(|space| vec![space]),
             None => Some(Vec::from_iter(
@@ -115,14 +124,20 @@ impl Service {
             let read = usage.insert(read.await?.value);
             name = format!("{name}-{}", read.month);
         }
+        let mut statement = None;
+        if subject == Subject::Statement {
+            let read = self.statement(admin, Consistency::LOCAL, selection.month);
+            name = format!("{name}-{}", statement.insert(read.await?.value).month);
+        }
         let (service, selection) = (Arc::clone(self), selection.clone());
         let written = tokio::task::spawn_blocking(move || {
             let _turn = turn;
             let mut sheet = Sheet::new(format, subject.name())?;
-            match (subject, usage) {
-                (_, Some(usage)) => lists::usage(&mut sheet, &usage),
-                (Subject::Desks, _) => lists::desks(&mut sheet, &service, &spaces),
-                (Subject::Bookings, _) => {
+            match (subject, usage, statement) {
+                (_, Some(usage), _) => lists::usage(&mut sheet, &usage),
+                (.., Some(statement)) => statement::write(&mut sheet, &statement),
+                (Subject::Desks, ..) => lists::desks(&mut sheet, &service, &spaces),
+                (Subject::Bookings, ..) => {
                     lists::bookings(&mut sheet, &service, &spaces, &selection)
                 }
                 _ => lists::members(&mut sheet, &service),

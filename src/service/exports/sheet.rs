@@ -12,6 +12,8 @@ use crate::Failure;
 pub(super) enum Cell<'a> {
     Text(&'a str),
     Number(Option<u64>),
+    /// A number with up to two decimals.
+    Hundredths(Option<u64>),
     /// Shown in its local time.
     Time(&'a Zoned),
 }
@@ -93,6 +95,7 @@ impl Sheet {
                     match cell {
                         Cell::Text(text) => csv.name(text),
                         Cell::Number(number) => csv.optional(number),
+                        Cell::Hundredths(number) => csv.hundredths(number),
                         Cell::Time(at) => csv.text(&time_text(at)),
                     }
                 }
@@ -128,7 +131,12 @@ impl Xlsx {
     fn write(&mut self, row: u32, column: u16, cell: &Cell<'_>) -> Result<(), XlsxError> {
         let sheet = self.workbook.worksheet_from_index(0)?;
         match *cell {
-            Cell::Text("") | Cell::Number(None) => return Ok(()),
+            Cell::Text("") | Cell::Number(None) | Cell::Hundredths(None) => return Ok(()),
+            Cell::Hundredths(Some(number)) => sheet.write_number(
+                row,
+                column,
+                f64::from(u32::try_from(number).unwrap_or(u32::MAX)) / 100.0,
+            ),
             Cell::Text(text) => {
                 sheet.write_string_with_format(row, column, guarded_for_workbook(text), &self.text)
             }

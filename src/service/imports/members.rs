@@ -1,4 +1,4 @@
-//! Importing members: their addresses, roles and plans, and the protection of administrators.
+//! Importing members: their addresses, roles, plans and teams, and the protection of administrators.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -10,7 +10,7 @@ use mesto_booking::{
     imports::{Batch, MAX_MEMBER_ROWS, MemberRow, needs_invitation},
     query,
     reply::Kind,
-    text::Email,
+    text::{Email, Name},
 };
 
 use super::{
@@ -38,6 +38,10 @@ pub(super) async fn import(
             invite: job.import.invite,
             is_operator: *job.admin == Admin::Operator,
             plans: plans.map(|plan| (plan.name.into(), plan.id)).collect(),
+            teams: query::teams(view.store)
+                .into_iter()
+                .map(|team| (team.name.to_string(), team.name))
+                .collect(),
             only_space: only_space(view).map(|space| space.id),
             first_rows: HashMap::new(),
             administrators: None,
@@ -51,6 +55,8 @@ struct Members {
     /// An administrator cannot change their own role, so one remains. The operator's import must count them.
     is_operator: bool,
     plans: Index<MembershipPlanId>,
+    /// The spelling of each team that exists, or that an earlier row has named.
+    teams: Index<Name>,
     only_space: Option<SpaceId>,
     first_rows: HashMap<Email, u32>,
     /// The administrators who can sign in and whom no row has demoted; read on first use.
@@ -59,8 +65,8 @@ struct Members {
 
 impl Resolver for Members {
     type Row = MemberRow;
-    /// This many of the longest rows with phone numbers fit into a command.
-    const BATCH_ROWS: usize = MAX_MEMBER_ROWS * 2 / 3;
+    /// This many of the longest rows with phone numbers and teams fit into a command.
+    const BATCH_ROWS: usize = MAX_MEMBER_ROWS / 2;
 
     fn resolve(
         &mut self,
@@ -81,6 +87,11 @@ impl Resolver for Members {
         let phone = phone.map(|phone| parse(Field::Phone, phone)).transpose()?;
         let plan = row.plan.as_deref().map(|name| self.plan(name));
         let plan = plan.transpose()?;
+        let team = row
+            .team
+            .as_deref()
+            .filter(|_| format::has_allowances(service.replica.format()));
+        let team = team.map(|name| self.team(name)).transpose()?;
         if let Some(first) = self.first_rows.get(&email).filter(|it| **it != number) {
             return Err(RowError::duplicate(Field::Email, "address", *first).into());
         }
@@ -98,6 +109,7 @@ impl Resolver for Members {
             role,
             plan,
             phone: Added(phone),
+            team: Added(team),
         })
     }
 
@@ -121,6 +133,7 @@ impl Resolver for Members {
             Refusal::NotFound(Kind::MembershipPlan) => {
                 RowError::new(Field::Plan, "unknown_plan", refusal.to_string())
             }
+            Refusal::Full { .. } => RowError::new(Field::Team, refusal.code(), refusal.to_string()),
             _ => RowError::new(Field::Role, refusal.code(), refusal.to_string()),
         }
     }
@@ -133,6 +146,15 @@ impl Members {
             .one(Field::Plan, name)?
             .copied()
             .ok_or_else(unknown)
+    }
+
+    fn team(&mut self, name: &str) -> Result<Name, RowError> {
+        if let Some(known) = self.teams.one(Field::Team, name)? {
+            return Ok(known.clone());
+        }
+        let new: Name = parse(Field::Team, name)?;
+        self.teams.insert(new.to_string(), new.clone());
+        Ok(new)
     }
 
     fn role(

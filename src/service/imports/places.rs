@@ -34,6 +34,8 @@ const MAX_JOINTS: usize = 6;
 pub(super) struct Places {
     pub(super) space: Space,
     time_zone: TimeZone,
+    /// The active format.
+    format: u32,
     /// The space's settings as seen by each zone that has its own rules.
     zones: BTreeMap<ZoneId, Space>,
     halls: Index<HallId>,
@@ -72,6 +74,7 @@ impl Places {
         let unknown = |_| Failure::Internal("the space's time zone is not known to this node");
         let variant = |(zone, own)| (zone, space.clone().for_zone(Some(&own)));
         Ok(Self {
+            format: service.replica.format(),
             time_zone: TimeZone::get(space.details.time_zone.as_str()).map_err(unknown)?,
             zones: rules.into_iter().map(variant).collect(),
             halls: halls
@@ -166,7 +169,7 @@ impl Places {
             desk: place.desk,
             interval,
             slots,
-            local,
+            local: schedule.with_clock_change(self.format, interval, local),
         })
     }
 

@@ -66,6 +66,7 @@ pub(super) fn of_batch(view: &ReadView<'_>, batch: &Batch, index: usize) -> Vec<
                 text(Field::Name, row.name.as_ref()),
                 text(Field::Role, role),
                 text(Field::Plan, plan.map(|it| it.name)),
+                text(Field::Team, row.team.0.as_ref()),
                 text(Field::Phone, row.phone.0.as_ref()),
                 text(Field::Space, space.map(|it| it.details.slug)),
             ]

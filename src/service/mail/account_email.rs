@@ -81,19 +81,28 @@ impl TokenEmail {
             }
             EmailKind::AddressChanged => ("address-changed", "/sign-in".to_owned()),
         };
-        self.render_link(id, public_url, &path)
+        self.render_link(id, public_url, &path, &[])
     }
 
     /// An invitation where passwords are off: it links to the sign-in page, without the token.
     pub(super) fn render_sso_invitation(&self, public_url: &str) -> Email {
-        self.render_link("invitation-sso", public_url, "/sign-in")
+        self.render_link("invitation-sso", public_url, "/sign-in", &[])
     }
 
-    fn render_link(&self, id: &str, public_url: &str, path: &str) -> Email {
+    /// `more` has the variables of the text beside `link` and `brand`.
+    pub(super) fn render_link(
+        &self,
+        id: &str,
+        public_url: &str,
+        path: &str,
+        more: &[(&'static str, &str)],
+    ) -> Email {
         let texts = Texts::of(self.language);
         let link = format!("{}{path}", public_url.trim_end_matches('/'));
         let brand = || ("brand", self.brand.name().into());
-        let mut text = texts.format(id, [("link", link.as_str().into()), brand()]) + "\n";
+        let more = more.iter().map(|(name, value)| (*name, (*value).into()));
+        let mut text =
+            texts.format(id, more.chain([("link", link.as_str().into()), brand()])) + "\n";
         let mut subject = texts.format(&format!("{id}-subject"), [brand()]);
         if matches!(
             self.purpose,

@@ -10,13 +10,14 @@ use mesto_booking::{
     mail::{
         FailedEmail, MAX_AGE_MS, Notification, Subject, Topic, invitee, notification_of_any_age,
     },
+    memberships::balance,
     query,
     settings::Language,
     spaces::layout::DeskKind,
     text,
 };
 
-use super::{BookingEmail, Email, TokenEmail};
+use super::{BookingEmail, Email, TokenEmail, membership::MembershipEmail};
 use crate::{
     Context, Failure, ReadView, Service,
     accounts::sessions::Secret,
@@ -70,6 +71,7 @@ pub(super) enum Content {
     Booking(Box<BookingEmail>),
     /// Its token is issued when it is sent, because the ledger holds no secret.
     Invitation(text::Email, Language),
+    Membership(Box<MembershipEmail>),
 }
 
 #[derive(Debug)]
@@ -95,9 +97,10 @@ impl DueEmail {
     }
 
     pub(super) async fn render(self, service: &Service, origin: &Origin) -> Result<Email, Failure> {
-        let (to, language) = match self.content {
+        let (to, language) = match &self.content {
             Content::Booking(content) => return Ok(content.render(&service.brand())),
-            Content::Invitation(to, language) => (to, language),
+            Content::Invitation(to, language) => (to.clone(), *language),
+            Content::Membership(it) => (it.to.clone(), it.language),
         };
         let mut content = TokenEmail {
             to,
@@ -109,6 +112,9 @@ impl DueEmail {
             token: Secret::new(String::new()),
             brand: service.brand(),
         };
+        if let Content::Membership(it) = &self.content {
+            return Ok(it.render(&content, &origin.public_url));
+        }
         let invitee = || service.read_local(|view| query::user(view.store, self.user));
         content.name = invitee()?.value.and_then(|user| user.display_name);
         let has_passwords = service.read_local(|view| query::allows_passwords(view.store));
@@ -160,7 +166,7 @@ impl Service {
                         batch.more = true;
                         break;
                     }
-                } else if let Some(email) = invitation(view, &event) {
+                } else if let Some(email) = about_account(view, &event) {
                     if batch.new.len() == emails {
                         batch.more = true;
                         break;
@@ -219,7 +225,7 @@ impl Service {
                         Some(notification) => {
                             due_email(view, &event, notification, origin, &cluster)
                         }
-                        None => invitation(view, &event),
+                        None => about_account(view, &event),
                     },
                 );
             Some((failed, email))
@@ -249,12 +255,22 @@ fn recipient(view: &ReadView<'_>, id: EmailId) -> Option<Recipient> {
     let event = query::event_of_email(view.store, id)?;
     match notification_of_any_age(view.store, &event, view.now) {
         Some(notification) => recipient_of(view, &event, notification.user),
-        None => invitation(view, &event).map(|email| email.recipient()),
+        None => about_account(view, &event).map(|email| email.recipient()),
     }
 }
 
-/// The invitation that an event calls for.
-fn invitation(view: &ReadView<'_>, event: &Event) -> Option<DueEmail> {
+/// The invitation, or the email about a membership, that an event calls for.
+fn about_account(view: &ReadView<'_>, event: &Event) -> Option<DueEmail> {
+    if let Some(email) = MembershipEmail::of(view, event) {
+        return Some(DueEmail {
+            id: EmailId::assigned(event.index, event.ordinal),
+            user: email.user,
+            is_verified: email.is_verified,
+            to: email.to.to_string(),
+            at: event.at,
+            content: Content::Membership(Box::new(email)),
+        });
+    }
     let user = invitee(view.store, event)?;
     let (to, own) = (
         user.email?,
@@ -325,6 +341,7 @@ fn due_email(
             guest: about.guest,
             is_for_guest: about.is_for_guest,
             is_guest_uninformed: about.is_guest_uninformed,
+            has_overage: about.has_overage,
             organiser: about.organiser,
             // A person who registers another's address must not be able to send them text through the name.
             name: user
@@ -385,6 +402,7 @@ struct About {
     guest: Option<String>,
     is_for_guest: bool,
     is_guest_uninformed: bool,
+    has_overage: bool,
     organiser: Option<String>,
     /// The booking as an event of a calendar, where it is about one.
     event: Option<ical::Event>,
@@ -445,6 +463,10 @@ fn about_booking(
         guest: details.guest.map(|guest| guest.person.name.into()),
         is_for_guest: details.booking.is_guest(),
         is_guest_uninformed,
+        has_overage: is_as_described
+            && !is_removal(topic)
+            && !is_to_guest(event)
+            && balance::has_overage(view.store, &booking),
         organiser: organiser_of(view, &booking).filter(|_| topic == Topic::Booked),
         event: shown,
     })
@@ -559,6 +581,7 @@ fn about_wait(view: &ReadView<'_>, wait: WaitId) -> Option<About> {
         guest: None,
         is_for_guest: false,
         is_guest_uninformed: false,
+        has_overage: false,
         organiser: None,
         event: None,
     })

@@ -18,6 +18,7 @@ mod forward;
 mod health;
 mod i18n;
 pub mod mailer;
+mod membership;
 mod mime;
 mod notice;
 mod oauth;

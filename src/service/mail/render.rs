@@ -28,6 +28,8 @@ pub struct BookingEmail {
     pub guest: Option<String>,
     /// Whether that guest has an address, and was not emailed about the booking as it is.
     pub is_guest_uninformed: bool,
+    /// Whether the member has overage for this kind on a date of the booking.
+    pub has_overage: bool,
     /// The organiser who booked this seat of a group, if not the recipient.
     pub organiser: Option<String>,
     /// The booking's title.
@@ -95,6 +97,10 @@ impl BookingEmail {
             ("row-time", Some(when)),
             ("row-held-until", self.until.map(|at| moment(self, at))),
             ("row-check-in", self.check_in_by.map(deadline)),
+            (
+                "row-overage",
+                self.has_overage.then(|| texts.get("booking-overage")),
+            ),
             ("row-reason", self.notice.clone()),
         ];
         let rows = rows
@@ -158,6 +164,15 @@ impl BookingEmail {
 }
 
 impl Texts {
+    pub(super) fn date(&self, date: LocalDate) -> String {
+        let args = [
+            ("day", date.day().into()),
+            ("month", date.month().into()),
+            ("year", date.year().into()),
+        ];
+        self.format("date", args)
+    }
+
     pub(super) fn greeting(&self, name: Option<&str>) -> String {
         match name {
             Some(name) => self.format("greeting-by-name", [("name", name.into())]),
@@ -188,7 +203,7 @@ fn attachment(email: &BookingEmail, event: &Event) -> (String, &'static str) {
 
 /// In the space's local time: `3 March 2026, 10:00–12:00 (Europe/Moscow)`.
 fn when(email: &BookingEmail) -> String {
-    let date = |day| date(email, day);
+    let date = |day| Texts::of(email.language).date(day);
     let format = IntervalFormat {
         first_date: Some(&date),
         date: &date,
@@ -202,16 +217,11 @@ fn when(email: &BookingEmail) -> String {
 /// As [`when`], for one moment.
 fn moment(email: &BookingEmail, at: Instant) -> String {
     let (at, zone) = (LocalTime::of(at, &email.time_zone), &email.time_zone);
-    format!("{}, {} ({zone})", date(email, at.date), time(at.minute))
-}
-
-fn date(email: &BookingEmail, date: LocalDate) -> String {
-    let args = [
-        ("day", date.day().into()),
-        ("month", date.month().into()),
-        ("year", date.year().into()),
-    ];
-    Texts::of(email.language).format("date", args)
+    format!(
+        "{}, {} ({zone})",
+        Texts::of(email.language).date(at.date),
+        time(at.minute)
+    )
 }
 
 fn time(minute: u16) -> String {
@@ -230,6 +240,7 @@ mod tests {
             is_for_guest: false,
             guest: None,
             is_guest_uninformed: false,
+            has_overage: false,
             organiser: None,
             title: None,
             id: "ltr_1@mesto".to_owned(),

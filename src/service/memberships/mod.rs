@@ -1,15 +1,20 @@
-//! Use cases of memberships: plans, assigned desks, and usage by member.
+//! Use cases of memberships: plans, teams, passes, assigned desks, usage by member and the month's statement.
 
 pub mod assignments;
+pub mod balances;
+pub mod my_team;
+pub mod passes;
 pub mod plans;
+pub mod statement;
+pub mod teams;
 pub mod usage;
 
 use mesto_booking::{
     Command, format::Since, ids::SpaceId, memberships::MembershipCommand, query,
-    spaces::layout::Space,
+    spaces::layout::Space, statistics::Month,
 };
 
-use crate::ReadView;
+use crate::{ReadView, spaces::local_time::LocalTime};
 
 fn command(command: MembershipCommand) -> Command {
     let since = Since;
@@ -27,4 +32,12 @@ pub(crate) fn all_spaces(view: &ReadView<'_>) -> Vec<Space> {
             return all;
         }
     }
+}
+
+/// The latest month that has begun in any space; `None` without a space.
+pub(crate) fn latest_month(view: &ReadView<'_>) -> Option<Month> {
+    let in_use = all_spaces(view).into_iter().filter(|it| !it.is_archived());
+    in_use
+        .map(|it| Month::of(LocalTime::of(view.now, &it.details.time_zone).date))
+        .max()
 }

@@ -1,24 +1,22 @@
-//! Membership plans: managing them, and showing a member their remaining allowance.
+//! Membership plans: creating, changing and deleting them.
 
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    ids::{MembershipPlanId, SpaceId, UserId, ZoneId},
+    format,
+    ids::{MembershipPlanId, SpaceId, ZoneId},
     memberships::{
         MembershipCommand,
         plan::{MembershipPlan, PlanChange},
     },
     query,
     spaces::layout::{Hall, Space},
-    statistics::Month,
 };
 
 use super::{all_spaces, command};
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
-    spaces::{local_time::LocalTime, names::zones_named},
-    text,
-    write::outcome,
+    spaces::names::zones_named, text, write::outcome,
 };
 
 /// Changes to a plan, with its spaces and zones as the client named them.
@@ -30,22 +28,6 @@ pub struct PlanRequest {
     pub spaces: Option<Vec<String>>,
     /// Ids, names or kinds of zones in the plan's spaces.
     pub zones: Option<Vec<String>>,
-}
-
-/// A member's plan, and how much of it is booked in one month.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Allowance {
-    pub plan: Option<MembershipPlan>,
-    pub month: Month,
-    pub booked_ms: u64,
-}
-
-impl Allowance {
-    /// Returns the remaining allowance, or `None` if there is no limit.
-    #[must_use]
-    pub fn left_ms(&self) -> Option<u64> {
-        self.plan.as_ref()?.left_ms(self.booked_ms)
-    }
 }
 
 /// A space with its halls, which hold its zones.
@@ -126,27 +108,17 @@ impl Service {
         Ok(proposed.await?.index)
     }
 
-    /// The id of the plan that the field `plan` of a request names.
+    /// The id of the plan that a field of a request names.
     pub(crate) async fn plan_for_user(
         &self,
         admin: &Admin,
+        pointer: &str,
         name: &str,
     ) -> Result<MembershipPlanId, Failure> {
         let found = self.read_as_admin(admin, |view| plan_named(view, name));
         let why = "no membership plan has this id or name; send null for no plan";
-        let unknown = || Failure::field("/plan", "unknown_value", why);
+        let unknown = || Failure::field(pointer, "unknown_value", why);
         Ok(found.await?.value.ok_or_else(unknown)?.id)
-    }
-
-    /// The caller's allowance in a month, by default the current one.
-    pub async fn allowance(
-        &self,
-        caller: &Caller,
-        consistency: Consistency,
-        month: Option<Month>,
-    ) -> Result<Indexed<Allowance>, Failure> {
-        let reader = |view: &ReadView<'_>| allowance(view, caller.user, month);
-        self.read_own(caller, consistency, reader).await
     }
 }
 
@@ -163,7 +135,7 @@ pub(crate) fn plan_named(view: &ReadView<'_>, name: &str) -> Option<MembershipPl
         })
 }
 
-fn places(view: &ReadView<'_>) -> Vec<Place> {
+pub(super) fn places(view: &ReadView<'_>) -> Vec<Place> {
     let with_halls = |space: Space| {
         let mut halls = query::halls(view.store, space.id);
         halls.retain(|hall| !hall.is_archived());
@@ -176,45 +148,6 @@ fn places(view: &ReadView<'_>) -> Vec<Place> {
         .collect()
 }
 
-pub(crate) fn allowance(view: &ReadView<'_>, user: UserId, month: Option<Month>) -> Allowance {
-    let plan = query::plan_of_user(view.store, user);
-    let month = month.unwrap_or_else(|| current_month(view, home_space(view, user, plan.as_ref())));
-    let booked_ms = query::booked_in_month_ms(view.store, user, month);
-    Allowance {
-        plan,
-        month,
-        booked_ms,
-    }
-}
-
-/// The space where a member books: that of their latest booking, of their own desk, or the first of their plan.
-fn home_space(view: &ReadView<'_>, user: UserId, plan: Option<&MembershipPlan>) -> Option<Space> {
-    let in_use = |id: SpaceId| {
-        let is_in_plan = plan.is_none_or(|it| it.spaces.is_empty() || it.spaces.contains(&id));
-        query::space(view.store, id).filter(|space| is_in_plan && !space.is_archived())
-    };
-    let latest = query::bookings_of_user(view.store, user, None, None, 1, view.now).items;
-    let booked = latest.first().and_then(|booking| in_use(booking.space));
-    booked.or_else(|| {
-        let own = query::desks_of_owner(view.store, user);
-        let listed = plan
-            .into_iter()
-            .flat_map(|plan| plan.spaces.iter().copied());
-        own.iter()
-            .map(|desk| desk.space)
-            .chain(listed)
-            .find_map(in_use)
-    })
-}
-
-/// The month that it is now in a space, by default the oldest one.
-pub(super) fn current_month(view: &ReadView<'_>, space: Option<Space>) -> Month {
-    let space = space.or_else(|| query::spaces_in_use(view.store, None, 1).items.pop());
-    let utc = || "UTC".parse().expect("UTC is the name of a zone");
-    let zone = space.map_or_else(utc, |space| space.details.time_zone);
-    Month::of(LocalTime::of(view.now, &zone).date)
-}
-
 /// Turns names into ids. An id that the plan already lists is kept, even if its space or zone has been removed.
 fn resolve(
     view: &ReadView<'_>,
@@ -222,6 +155,11 @@ fn resolve(
     old: Option<&MembershipPlan>,
 ) -> Result<PlanChange, Failure> {
     let mut change = request.change.clone();
+    // A client that sends a whole plan back needs no upgrade for the fields that it leaves off.
+    if !format::has_allowances(view.format) {
+        change.allowances.0.take_if(|all| all.is_empty());
+        change.charges_guests.0.take_if(|on| !*on);
+    }
     if let Some(name) = &mut change.name {
         // `apply` compares bytes, so a name that equals another plan's gets that spelling.
         let mut others = query::membership_plans(view.store);
@@ -256,7 +194,7 @@ fn resolve(
     Ok(change)
 }
 
-fn ids<T: Ord>(
+pub(super) fn ids<T: Ord>(
     names: &[String],
     pointer: &str,
     why: &str,

@@ -9,6 +9,7 @@ use mesto_booking::{
     spaces::{layout::Desk, removal::Target},
     text::{Name, Slug, TimeZoneName},
 };
+use mesto_booking::{memberships::terms::team_grant, statistics::Month};
 
 use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service,
@@ -66,8 +67,8 @@ pub struct ShownRecord {
     pub desk: Option<Desk>,
     /// The booking that it was about, as it is now.
     pub booking: Option<Listed>,
-    /// The name of the membership plan that it was about.
-    pub plan: Option<Name>,
+    /// The name of the plan or the team that it is about.
+    pub plan_or_team: Option<Name>,
 }
 
 /// How far the chain is proven.
@@ -189,13 +190,25 @@ fn list(view: &ReadView<'_>, wanted: &AuditQuery) -> Result<Page<ShownRecord, Pl
             .kind
             .booking()
             .and_then(|id| query::booking(view.store, id));
-        let plan = match record.event.kind {
+        let plan_or_team = match record.event.kind {
             EventKind::Identity(
                 Identity::PlanSaved { plan }
                 | Identity::PlanSet {
                     plan: Some(plan), ..
+                }
+                | Identity::NextPlanSet {
+                    plan: Some(plan), ..
                 },
-            ) => query::membership_plan(view.store, plan),
+            ) => query::membership_plan(view.store, plan).map(|it| it.name),
+            EventKind::Identity(
+                Identity::TeamSaved { team }
+                | Identity::TeamDeleted { team }
+                | Identity::TeamSet {
+                    team: Some(team), ..
+                }
+                | Identity::TeamInvitationMade { team, .. }
+                | Identity::TeamInvitationRemoved { team, .. },
+            ) => team_grant(view.store, team, Month::LAST).map(|it| it.name),
             _ => None,
         };
         ShownRecord {
@@ -203,7 +216,7 @@ fn list(view: &ReadView<'_>, wanted: &AuditQuery) -> Result<Page<ShownRecord, Pl
                 user: query::user(view.store, booking.user),
                 shown: shown(view, booking),
             }),
-            plan: plan.map(|plan| plan.name),
+            plan_or_team,
             user,
             account: account.and_then(|user| query::user(view.store, user)),
             time_zone: space.as_ref().map(|space| space.time_zone.clone()),

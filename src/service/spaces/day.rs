@@ -3,6 +3,10 @@
 //! A day judges slots like the availability does, and adds the slots that the availability omits: those that are taken,
 //! blocked, past or the viewer's own. Like the availability, it does not guarantee that a booking will succeed.
 
+use crate::memberships::balances::time_that_fits_ms;
+use mesto_booking::{
+    memberships::team::is_kept_from, spaces::desk_kind::DeskKind, statistics::Month,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
@@ -79,10 +83,10 @@ pub struct Day {
     pub bookable: Instant,
     /// Whether the viewer can book the running slot somewhere in the space.
     pub books_running: bool,
-    /// The halls with a desk that the viewer's membership plan does not include.
+    /// The halls with a desk that the viewer's membership plan does not include, or that is kept for other teams.
     pub halls_outside_plan: BTreeSet<HallId>,
-    /// The time that is left of the viewing member's allowance in that month; `None` if there is no limit.
-    pub allowance_ms: Option<u64>,
+    /// The time that is left of the viewing member's allowances on that date, for each kind that has a limit.
+    pub allowance_ms: BTreeMap<DeskKind, u64>,
     /// Why the space does not open, if this is a closure.
     pub closure: Option<Option<Reason>>,
     /// When that day can first be booked somewhere in the space, if it cannot be yet.
@@ -224,13 +228,9 @@ fn day(
     let member = view
         .caller
         .filter(|caller| !caller.manages(whole.space.id) && moving.is_none());
-    let limited = member.filter(|it| {
-        query::plan_of_user(view.store, it.user).is_some_and(|plan| plan.left_ms(0).is_some())
-    });
-    let month = Some(mesto_booking::statistics::Month::of(date));
+    let fits = |kind| Some((kind, time_that_fits_ms(view, member?.user, kind, date)?));
     let day = Day {
-        allowance_ms: limited
-            .and_then(|it| crate::memberships::plans::allowance(view, it.user, month).left_ms()),
+        allowance_ms: DeskKind::ALL.into_iter().filter_map(fits).collect(),
         slots_of_date: slots.partition_point(is_of_date),
         ends: Vec::new(),
         grids,
@@ -394,8 +394,12 @@ fn cells(
     let viewer = view.caller.map(|caller| caller.user);
     // Staff also book for others, whose plans differ.
     let member = view.caller.filter(|caller| !caller.manages(space.id));
-    let plan = member.and_then(|member| query::plan_of_user(view.store, member.user));
-    let is_in_plan = |desk: &Desk| plan.as_ref().is_none_or(|plan| plan.allows(viewer, desk));
+    let plan =
+        member.and_then(|member| query::plan_in_month(view.store, member.user, Month::of(days.0)));
+    let is_in_plan = |desk: &Desk| {
+        plan.as_ref().is_none_or(|plan| plan.allows(viewer, desk))
+            && !member.is_some_and(|it| is_kept_from(view.store, it.user, desk))
+    };
     let outside = desks.iter().filter(|desk| !is_in_plan(desk));
     let halls_outside_plan = outside.map(|desk| desk.hall).collect();
     let rows = desks.into_iter().map(|desk| {

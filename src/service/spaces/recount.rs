@@ -56,7 +56,10 @@ fn next_step(view: &ReadView<'_>, from: Progress) -> Option<Step> {
     let (mut reached, mut starts) = (last.map(|booking| booking.id), Vec::new());
     for booking in bookings.iter().filter(|it| it.space == space.id) {
         let at = booking.interval.starts();
-        if let Some(local) = schedule.clock(at).filter(|local| *local != booking.local) {
+        let local = schedule
+            .clock(at)
+            .map(|it| schedule.with_clock_change(view.format, booking.interval, it));
+        if let Some(local) = local.filter(|local| *local != booking.local) {
             starts.push((booking.id, at, local));
         }
         if starts.len() == MAX_STEP_BOOKINGS {

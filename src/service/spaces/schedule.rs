@@ -25,6 +25,7 @@ use mesto_booking::{
     },
     text::TimeZoneName,
 };
+use mesto_booking::{format, spaces::calendar::ClockChange};
 
 use crate::Failure;
 
@@ -32,6 +33,8 @@ use crate::Failure;
 pub const NIGHTS_MAX: u8 = 7;
 /// A longer interval is too long for a booking whatever the clocks do, so only its first days are checked against the grid.
 pub(crate) const CHECKED_MS_MAX: u64 = 8 * DAY_MS;
+/// No time zone moves its clocks by more than this for the summer.
+const CLOCK_CHANGE_MS_MAX: u64 = 120 * MINUTE_MS;
 /// The most local dates that are checked.
 const CHECKED_DAYS_MAX: usize = 9;
 
@@ -152,10 +155,37 @@ impl<'a> Schedule<'a> {
     #[must_use]
     pub fn clock(&self, at: Instant) -> Option<LocalStart> {
         let local = self.local(at)?;
-        Some(LocalStart {
-            date: local_date(local.date())?,
-            minute: minute_of_day(local.time())?,
-        })
+        Some(LocalStart::new(
+            local_date(local.date())?,
+            minute_of_day(local.time())?,
+        ))
+    }
+
+    /// Adds the change of the clocks that moves a midnight within an interval to its local start, if the format can store one.
+    #[must_use]
+    pub fn with_clock_change(
+        &self,
+        format: u32,
+        interval: Interval,
+        mut local: LocalStart,
+    ) -> LocalStart {
+        let usual = |number: u8| local.midnight(interval.starts(), number.into());
+        let is_near = |number: &u8| usual(*number) < interval.ends().plus_ms(CLOCK_CHANGE_MS_MAX);
+        let moved = |number: u8| {
+            let real = self.midnight(civil(local.date.plus_days(number.into())?)?)?;
+            let ms = real.as_ms().checked_signed_diff(usual(number).as_ms())?;
+            let minutes = i16::try_from(ms / MINUTE_MS.cast_signed()).ok()?;
+            (minutes != 0 && real.min(usual(number)) < interval.ends()).then_some(ClockChange {
+                day: number - 1,
+                minutes,
+            })
+        };
+        if format::has_allowances(format) {
+            local.clock_change.0 = (1..=LocalStart::MAX_DAYS)
+                .take_while(is_near)
+                .find_map(moved);
+        }
+        local
     }
 
     /// The instants after the start of an interval, and before its end, at which the clocks change.
@@ -272,10 +302,7 @@ impl<'a> Schedule<'a> {
             grid: self.verdict(interval, local_date(first)?),
             bookable_from: self.bookable_from(local_date(first)?)?,
             week: Interval::new(self.midnight(monday)?, self.midnight(next_monday)?).ok()?,
-            local: LocalStart {
-                date: local_date(first)?,
-                minute: minute_of_day(starts.time())?,
-            },
+            local: LocalStart::new(local_date(first)?, minute_of_day(starts.time())?),
         })
     }
 

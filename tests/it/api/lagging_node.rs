@@ -81,6 +81,7 @@ impl Behind {
         let mut dedup = [0xee; 16];
         dedup[..8].copy_from_slice(&number.to_be_bytes());
         let envelope = Envelope {
+            month: Default::default(),
             dedup: DedupKey::Node(dedup),
             fingerprint: Fingerprint::of(&[]),
             actor: Actor::Operator,

@@ -224,6 +224,7 @@ impl Client {
                     .ok()?
                     .plus_days(starts.day().number())?,
                 minute: u16::try_from(SLOT % 24 * 60).ok()?,
+                clock_change: Default::default(),
             },
         };
         self.propose(Command::RestoreBooking {

@@ -208,6 +208,7 @@ impl Client {
     /// Has a node propose a command of the operator's as it is.
     pub(super) async fn propose(&mut self, command: Command) -> Option<()> {
         let envelope = Envelope {
+            month: Default::default(),
             dedup: DedupKey::for_anonymous("simulation", &self.key()),
             fingerprint: Fingerprint::of(&[]),
             actor: Actor::Operator,

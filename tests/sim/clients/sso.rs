@@ -66,6 +66,7 @@ impl Client {
             trust_unverified_emails: Added(None),
             session_hours: Added(None),
             tokens_lapse: Added(None),
+            team_claim: Default::default(),
         };
         let save = SsoCommand::SaveProvider {
             provider: None,
@@ -98,6 +99,7 @@ impl Client {
             role: None,
             plan: None,
             signed_in_as: None,
+            team: Default::default(),
         };
         let cookie = json!({
             "next": "/", "provider": id, "provider_version": assertion.provider_version, "redirect_uri": "",

@@ -18,13 +18,16 @@ use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
 use super::{
+    admin::NextPlanBody,
     credentials::{ApiTokenBody, EmailTokenBody, OpenSessionBody, TotpBody},
     settings::InviteBody,
 };
 use crate::{
     bookings::wire::{booking::BookingBody, waitlist::WaitBody},
     mail::wire::NotificationsBody,
-    memberships::wire::{assignment::AssignedDeskBody, plan::PlanTermsBody},
+    memberships::wire::{
+        assignment::AssignedDeskBody, pass::PassBody, plan::PlanTermsBody, team::TeamInvitationBody,
+    },
     wire::{Fields, show_utc},
 };
 
@@ -163,6 +166,12 @@ pub struct UserBody {
     pub space: Option<String>,
     /// The id of the user's membership plan; `null` without one.
     pub plan: Option<String>,
+    /// The change of plan that is entered for a later month; `null` without one.
+    pub next_plan: Option<NextPlanBody>,
+    /// The id of the user's team; `null` without one.
+    pub team: Option<String>,
+    /// Whether the user manages that team.
+    pub manages_team: bool,
     /// Whether the address is verified.
     pub email_verified: bool,
     /// Whether other members see the user's name on the plan; `false` at first.
@@ -223,6 +232,12 @@ pub struct ExportBody {
     pub waitlist: Vec<WaitBody>,
     /// The user's membership plan; `null` without one.
     pub plan: Option<PlanTermsBody>,
+    /// The user's passes.
+    pub passes: Vec<PassBody>,
+    /// The name of the user's team; `null` without one.
+    pub team: Option<String>,
+    /// The invitations of teams to the user's address.
+    pub team_invitations: Vec<TeamInvitationBody>,
     /// The desks that are assigned to the user.
     pub desks: Vec<AssignedDeskBody>,
     /// Bookings, newest first.
@@ -388,6 +403,12 @@ impl UserBody {
             role,
             space,
             plan: user.plan.0.map(|plan| plan.to_string()),
+            next_plan: user.next_plan.0.map(|next| NextPlanBody {
+                plan: next.plan.map(|plan| plan.to_string()),
+                from: format!("{}-01", next.from),
+            }),
+            team: user.team().map(|team| team.to_string()),
+            manages_team: user.team.0.is_some_and(|it| it.is_manager),
             email_verified: user.email_verified_at.is_some(),
             show_on_plan: user.privacy().show_on_plan,
             bookable_by_others: user.privacy().bookable_by_others,
@@ -440,6 +461,13 @@ impl ExportBody {
             calendar_since: export.feed_since.map(show_utc),
             waitlist: export.waits.iter().map(WaitBody::show).collect(),
             plan: export.plan.as_ref().map(PlanTermsBody::show),
+            passes: export.passes.iter().map(PassBody::show).collect(),
+            team: export.team.as_ref().map(ToString::to_string),
+            team_invitations: export
+                .team_invitations
+                .iter()
+                .map(|it| TeamInvitationBody::show(it, None))
+                .collect(),
             desks: export.desks.iter().map(AssignedDeskBody::show).collect(),
             bookings: export.bookings.iter().map(BookingBody::show).collect(),
             truncated: export.truncated,

@@ -1,8 +1,11 @@
 //! Request bodies and filters of the administrators' user list.
 
 use mesto_booking::accounts::account::{DetailsChange, RoleKind, UserStatus};
-use mesto_service::{Failure, accounts::user_list::UserChange, text::Typed};
-use serde::Deserialize;
+use mesto_booking::statistics::Month;
+use mesto_service::{
+    Failure, accounts::user_list::UserChange, memberships::teams::MembershipRequest, text::Typed,
+};
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::account::RoleBody;
@@ -27,6 +30,17 @@ pub struct UserChangeRequest {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, example = "Flex 40")]
     pub plan: Option<Option<String>>,
+    /// A change of plan on the first of a later month; `null` withdraws it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<NextPlanBody>)]
+    pub next_plan: Option<Option<NextPlanBody>>,
+    /// The team from now on, by id or name; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, example = "Acme")]
+    pub team: Option<Option<String>>,
+    /// Whether the user manages their team. A change of team ends that, unless this says otherwise.
+    #[serde(default)]
+    pub manages_team: Option<bool>,
     /// With the status `disabled`: also cancels the bookings that have not started, at most 500 a call.
     #[serde(default)]
     pub cancel_bookings: Option<bool>,
@@ -52,13 +66,49 @@ pub struct UserChangeRequest {
     pub note: Option<Option<String>>,
 }
 
+/// A change of plan that is entered ahead.
+#[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NextPlanBody {
+    /// The plan's id, or in a request its name; `null` ends the present plan.
+    #[serde(deserialize_with = "Option::deserialize")]
+    #[schema(required = true)]
+    pub plan: Option<String>,
+    /// The first of a month that has not begun.
+    #[schema(format = Date, example = "2027-03-01")]
+    pub from: String,
+}
+
+impl NextPlanBody {
+    fn parse(&self, fields: &mut Fields) -> Option<(Option<String>, Month)> {
+        let from = self.from.trim();
+        let month = from
+            .parse()
+            .or_else(|_| from.strip_suffix("-01").unwrap_or(from).parse());
+        if month.is_err() {
+            let why =
+                "it must be the first of a month, such as 2027-03-01; allowances are by month";
+            fields.refuse("/next_plan/from", "malformed", why);
+        }
+        Some((self.plan.clone(), month.ok()?))
+    }
+}
+
 impl UserChangeRequest {
     /// Whether it changes nothing.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        let texts = [&self.plan, &self.display_name, &self.phone, &self.note];
+        let texts = [
+            &self.plan,
+            &self.team,
+            &self.display_name,
+            &self.phone,
+            &self.note,
+        ];
         self.role.is_none()
             && self.status.is_none()
+            && self.next_plan.is_none()
+            && self.manages_team.is_none()
             && self.email.is_none()
             && self.revoke_access != Some(true)
             && texts.iter().all(|it| it.is_none())
@@ -67,7 +117,11 @@ impl UserChangeRequest {
     pub fn parse(&self, expected_version: Option<u32>) -> Result<UserChange, Failure> {
         let mut fields = Fields::new();
         if self.is_empty() {
-            fields.refuse("", "empty", "name a role, a status, a plan or a detail");
+            fields.refuse(
+                "",
+                "empty",
+                "name a role, a status, a plan, a team or a detail",
+            );
         }
         let details = DetailsChange {
             display_name: nullable(&mut fields, "/display_name", &self.display_name),
@@ -76,6 +130,15 @@ impl UserChangeRequest {
             note: nullable(&mut fields, "/note", &self.note),
             cancel_bookings: self.cancel_bookings == Some(true),
             revoke_access: self.revoke_access == Some(true),
+            ..DetailsChange::default()
+        };
+        let membership = MembershipRequest {
+            team: self.team.clone(),
+            manages_team: self.manages_team,
+            next_plan: self
+                .next_plan
+                .as_ref()
+                .map(|it| it.as_ref()?.parse(&mut fields)),
         };
         if details.revoke_access && self.email.is_none() {
             fields.refuse("/revoke_access", "not_taken", "it goes with a new email");
@@ -103,6 +166,7 @@ impl UserChangeRequest {
             disabled,
             plan: self.plan.clone(),
             details,
+            membership,
             expected_version,
         }))
     }

@@ -35,6 +35,8 @@ pub struct SettingsBody {
     pub refuse_common_passwords: bool,
     /// Whether the front desk may search all members and open their accounts; `false` at first.
     pub front_desk_sees_members: bool,
+    /// The id of the membership plan of every user who has none; `null` without one.
+    pub default_plan: Option<String>,
     /// How many days after a booking the name and address of its guest are erased.
     pub guest_retention_days: u16,
     /// How many days after its end a booking is separated from its user; `null` for never.
@@ -62,6 +64,10 @@ pub struct SettingsPatch {
     /// Whether the front desk may search all members and open their accounts.
     #[serde(default)]
     pub front_desk_sees_members: Option<bool>,
+    /// The membership plan of every user who has none, by id or name; `null` for no such plan.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>)]
+    pub default_plan: Option<Option<String>>,
     /// How many days after a booking the name and address of its guest are erased.
     #[serde(default)]
     #[schema(minimum = 1, maximum = 365)]
@@ -171,6 +177,7 @@ impl SettingsBody {
             language: LanguageBody(settings.language),
             refuse_common_passwords: settings.refuses_common_passwords(),
             front_desk_sees_members: settings.front_desk_sees_members.0.is_some(),
+            default_plan: settings.default_plan.0.map(|plan| plan.to_string()),
             guest_retention_days: settings.guest_retention_days(),
             anonymize_after_days: settings.anonymize_after_days.0,
             version: settings.version,
@@ -191,6 +198,7 @@ impl SettingsPatch {
             language: self.language.map(|body| body.0),
             refuse_common_passwords: self.refuse_common_passwords,
             front_desk_sees_members: self.front_desk_sees_members,
+            default_plan: self.default_plan,
             retention: RetentionChange {
                 guest_retention_days: self.guest_retention_days,
                 anonymize_after_days: self.anonymize_after_days,

@@ -70,6 +70,10 @@ pub struct NewIdentityProvider {
     #[serde(default)]
     #[schema(min_length = 1, max_length = 255, example = "groups")]
     pub plan_claim: Option<String>,
+    /// The claim whose values name teams. Each sign-in puts the user into the team that it names, or into none.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 255, example = "department")]
+    pub team_claim: Option<String>,
     /// The first mapping that matches sets the plan. Without a match the plan stays.
     #[serde(default)]
     #[schema(max_items = 50)]
@@ -131,6 +135,10 @@ pub struct IdentityProviderChange {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
     pub plan_claim: Option<Option<String>>,
+    /// The claim whose values name teams; `null` for none.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 255)]
+    pub team_claim: Option<Option<String>>,
     /// Replaces the mappings to plans.
     #[serde(default)]
     #[schema(max_items = 50)]
@@ -197,6 +205,8 @@ pub struct IdentityProviderBody {
     pub roles: Vec<RoleMappingBody>,
     /// The claim that sets the membership plan.
     pub plan_claim: Option<String>,
+    /// The claim whose values name teams.
+    pub team_claim: Option<String>,
     /// The mappings to plans, in order.
     pub plans: Vec<PlanMappingBody>,
     /// The hours after which a session from this provider ends, from format 8 on.
@@ -250,6 +260,7 @@ impl From<NewIdentityProvider> for IdentityProviderChange {
             role_claim: Some(new.role_claim),
             roles: new.roles,
             plan_claim: Some(new.plan_claim),
+            team_claim: Some(new.team_claim),
             plans: new.plans,
             session_hours: new.session_hours,
             tokens_lapse: new.tokens_lapse,
@@ -304,6 +315,9 @@ impl IdentityProviderChange {
             plan_claim: self
                 .plan_claim
                 .map(|claim| claim.map(|it| line(all, "/plan_claim", &it, MAX_TEXT_BYTES))),
+            team_claim: self
+                .team_claim
+                .map(|claim| claim.map(|it| line(all, "/team_claim", &it, MAX_TEXT_BYTES))),
             plans: list(all, "/plans", self.plans, |all, at, mapping| {
                 Some((
                     line(all, &format!("{at}/value"), &mapping.value, MAX_TEXT_BYTES),
@@ -422,6 +436,7 @@ impl IdentityProviderBody {
             role_claim: settings.role_claim,
             roles: roles.collect(),
             plan_claim: settings.plan_claim,
+            team_claim: settings.team_claim.0,
             plans: plans.collect(),
             session_hours: provider.settings.session_hours(),
             tokens_lapse: provider.settings.tokens_lapse(),

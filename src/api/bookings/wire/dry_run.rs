@@ -16,6 +16,7 @@ use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use crate::{
+    memberships::wire::allowance::UseBody,
     refusal,
     wire::{Fields, show_instant},
 };
@@ -70,6 +71,9 @@ pub struct CheckBody {
     pub time_zone: String,
     /// The intervals, in the order of the request.
     pub intervals: Vec<CheckedBody>,
+    /// The allowances that the allowed intervals would use, if all of them were booked; absent if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub uses: Vec<UseBody>,
 }
 
 /// The result for one interval.
@@ -166,6 +170,7 @@ impl CheckBody {
         Self {
             desk: checked.desk.to_string(),
             time_zone: zone.to_string(),
+            uses: checked.uses.iter().map(UseBody::show).collect(),
             intervals: intervals
                 .map(|(interval, findings)| CheckedBody::show(*interval, findings, zone))
                 .collect(),

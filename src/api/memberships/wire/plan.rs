@@ -1,16 +1,18 @@
 //! Request and response bodies of membership plans.
 
 use mesto_booking::{
+    format::Added,
     instant::MINUTE_MS,
     memberships::plan::{MAX_HOURS_PER_MONTH, MAX_PLAN_PLACES, MembershipPlan, PlanChange},
 };
 use mesto_service::{
     Failure,
-    memberships::plans::{Allowance, PlanRequest},
+    memberships::{balances::MemberMonth, plans::PlanRequest},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::allowance::{AllowanceTermsBody, BalanceBody};
 use crate::{spaces::wire::given, wire::Fields};
 
 /// A membership plan to create.
@@ -35,6 +37,13 @@ pub struct NewMembershipPlan {
     #[serde(default)]
     #[schema(maximum = 9999)]
     pub hours_per_month: Option<u16>,
+    /// The allowances of each month; at most one for each kind. `hours_per_month` is a cap on top of them.
+    #[serde(default)]
+    #[schema(max_items = 3)]
+    pub allowances: Option<Vec<AllowanceTermsBody>>,
+    /// Whether the bookings of a member's guests are charged to the member's allowances; `false` if left out.
+    #[serde(default)]
+    pub charge_guests: Option<bool>,
 }
 
 /// Changes to a membership plan. A field that is left out stays as it is.
@@ -61,6 +70,13 @@ pub struct MembershipPlanChange {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<u16>, maximum = 9999)]
     pub hours_per_month: Option<Option<u16>>,
+    /// Replaces the allowances, from the start of the current month; none if empty or `null`.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<Vec<AllowanceTermsBody>>, max_items = 3)]
+    pub allowances: Option<Option<Vec<AllowanceTermsBody>>>,
+    /// Whether the bookings of a member's guests are charged to the member's allowances.
+    #[serde(default)]
+    pub charge_guests: Option<bool>,
 }
 
 /// The terms of a membership plan. An empty list allows everything.
@@ -76,6 +92,10 @@ pub struct PlanTermsBody {
     pub kinds: Vec<String>,
     /// The hours in a local month; `null` is unlimited.
     pub hours_per_month: Option<u16>,
+    /// The allowances of each month.
+    pub allowances: Vec<AllowanceTermsBody>,
+    /// Whether the bookings of a member's guests are charged to the member's allowances.
+    pub charge_guests: bool,
 }
 
 /// A membership plan.
@@ -96,15 +116,17 @@ pub struct MembershipPlanBody {
 /// A member's plan and the remaining allowance for a month.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AllowanceBody {
-    /// The plan; `null` for a member without one.
+    /// The plan of that month, which may be the default plan; `null` for a member without one.
     pub plan: Option<PlanTermsBody>,
     /// The local month.
     #[schema(example = "2026-03")]
     pub month: String,
     /// The minutes of the member's own bookings in the month, past and upcoming.
     pub booked_minutes: u64,
-    /// The minutes that can still be booked; `null` if there is no limit.
+    /// The minutes that can still be booked under `hours_per_month`; `null` if there is no such cap.
     pub left_minutes: Option<u64>,
+    /// The allowances of the plan, the team and the passes, in the order in which they are charged.
+    pub allowances: Vec<BalanceBody>,
 }
 
 impl From<NewMembershipPlan> for MembershipPlanChange {
@@ -115,6 +137,8 @@ impl From<NewMembershipPlan> for MembershipPlanChange {
             zones: Some(new.zones),
             kinds: Some(new.kinds),
             hours_per_month: Some(new.hours_per_month),
+            allowances: new.allowances.filter(|it| !it.is_empty()).map(Some),
+            charge_guests: new.charge_guests.filter(|on| *on),
         }
     }
 }
@@ -132,7 +156,12 @@ impl MembershipPlanChange {
             }
         }
         let is_empty = lists.iter().all(|(_, list)| list.is_none());
-        if is_empty && self.name.is_none() && self.hours_per_month.is_none() {
+        if is_empty
+            && self.name.is_none()
+            && self.hours_per_month.is_none()
+            && self.allowances.is_none()
+            && self.charge_guests.is_none()
+        {
             fields.refuse("", "empty", "name something to change");
         }
         if self.hours_per_month.flatten() > Some(MAX_HOURS_PER_MONTH) {
@@ -145,7 +174,12 @@ impl MembershipPlanChange {
             let kind = |(at, kind): (usize, &String)| fields.parse(&format!("/kinds/{at}"), kind);
             kinds.filter_map(kind).collect()
         });
+        let allowances = self.allowances.map(Option::unwrap_or_default);
         let change = PlanChange {
+            allowances: Added(
+                allowances.map(|all| AllowanceTermsBody::parse_all(&all, &mut fields)),
+            ),
+            charges_guests: Added(self.charge_guests),
             name,
             kinds,
             hours_per_month: self.hours_per_month,
@@ -168,6 +202,12 @@ impl PlanTermsBody {
             zones: plan.zones.iter().map(ToString::to_string).collect(),
             kinds: plan.kinds.iter().map(|it| it.name().to_owned()).collect(),
             hours_per_month: plan.hours_per_month,
+            allowances: plan
+                .allowances()
+                .iter()
+                .map(AllowanceTermsBody::show)
+                .collect(),
+            charge_guests: plan.charges_guests.0.is_some(),
         }
     }
 }
@@ -186,12 +226,13 @@ impl MembershipPlanBody {
 
 impl AllowanceBody {
     #[must_use]
-    pub fn show(allowance: &Allowance) -> Self {
+    pub fn show(allowance: &MemberMonth) -> Self {
         Self {
             plan: allowance.plan.as_ref().map(PlanTermsBody::show),
             month: allowance.month.to_string(),
             booked_minutes: allowance.booked_ms / MINUTE_MS,
             left_minutes: allowance.left_ms().map(|ms| ms / MINUTE_MS),
+            allowances: allowance.balances.iter().map(BalanceBody::show).collect(),
         }
     }
 }

@@ -4,11 +4,15 @@ use mesto_booking::spaces::desk_kind::DeskKind;
 use mesto_service::{
     Indexed,
     exports::csv::Csv,
-    memberships::usage::{MemberUsage, Usage},
+    memberships::{
+        statement::Overage,
+        usage::{MemberUsage, TeamUsage, Usage, Used},
+    },
 };
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::allowance::OverageBody;
 use crate::{reports::wire::csv::Dialect, response::Download};
 
 /// The usage of all members in a month.
@@ -19,6 +23,9 @@ pub struct MonthlyUsageBody {
     pub month: String,
     /// Everyone with a booking in the month, in order of email address.
     pub members: Vec<MemberUsageBody>,
+    /// With `by=team`: the sums of the members by team, in order of name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub teams: Option<Vec<TeamUsageBody>>,
 }
 
 /// The usage of one member in a month.
@@ -32,12 +39,74 @@ pub struct MemberUsageBody {
     pub name: Option<String>,
     /// The name of the plan that the member has now.
     pub plan: Option<String>,
+    /// The name of the member's team in that month.
+    pub team: Option<String>,
+    /// The member's bookings.
+    #[serde(flatten)]
+    pub figures: UsageFiguresBody,
+}
+
+/// The usage of a team's members in a month.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct TeamUsageBody {
+    /// The team's id; `null` for the members without a team.
+    pub id: Option<String>,
+    /// The team's name.
+    pub team: Option<String>,
+    /// How many of its members have a booking.
+    pub members: usize,
+    /// Their bookings. The overage includes what former members charged to the team.
+    #[serde(flatten)]
+    pub figures: UsageFiguresBody,
+}
+
+/// Booked time and overage in a month.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct UsageFiguresBody {
     /// The member's own bookings, up to now.
     pub minutes: MinutesByKindBody,
     /// The bookings that the member made for guests, up to now.
     pub guest_minutes: MinutesByKindBody,
     /// The minutes booked in the rest of the month, guests included.
     pub upcoming_minutes: u64,
+    /// The local dates with one of the member's own bookings, upcoming ones included.
+    pub days: DaysByKindBody,
+    /// In all spaces, whatever `space` says.
+    pub overage: OverageBody,
+}
+
+/// Days by kind of desk.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct DaysByKindBody {
+    /// At desks.
+    pub desk: u32,
+    /// In rooms.
+    pub room: u32,
+    /// In parking spaces.
+    pub parking: u32,
+}
+
+impl DaysByKindBody {
+    pub(super) fn show(used: &Used) -> Self {
+        let [desk, room, parking] = DeskKind::ALL.map(|kind| used.days(kind));
+        Self {
+            desk,
+            room,
+            parking,
+        }
+    }
+}
+
+impl UsageFiguresBody {
+    fn show(used: &Used, overage: Overage) -> Self {
+        Self {
+            minutes: MinutesByKindBody::show(|kind| used.own_minutes(kind)),
+            guest_minutes: MinutesByKindBody::show(|kind| used.guest_minutes(kind)),
+            upcoming_minutes: used.upcoming_minutes(),
+            days: DaysByKindBody::show(used),
+            overage: overage.into(),
+        }
+    }
 }
 
 /// Minutes by kind of desk.
@@ -52,7 +121,7 @@ pub struct MinutesByKindBody {
 }
 
 impl MinutesByKindBody {
-    fn show(minutes: impl Fn(DeskKind) -> u64) -> Self {
+    pub(super) fn show(minutes: impl Fn(DeskKind) -> u64) -> Self {
         Self {
             desk: minutes(DeskKind::Desk),
             room: minutes(DeskKind::Room),
@@ -63,20 +132,26 @@ impl MinutesByKindBody {
 
 impl MonthlyUsageBody {
     #[must_use]
-    pub fn show(usage: &Usage) -> Self {
+    pub fn show(usage: &Usage, by_team: bool) -> Self {
         let given = |text: &str| (!text.is_empty()).then(|| text.to_owned());
         let member = |member: &MemberUsage| MemberUsageBody {
             user: member.id.to_string(),
             email: given(member.email()),
             name: given(member.name()),
             plan: member.plan.as_ref().map(ToString::to_string),
-            minutes: MinutesByKindBody::show(|kind| member.used.own_minutes(kind)),
-            guest_minutes: MinutesByKindBody::show(|kind| member.used.guest_minutes(kind)),
-            upcoming_minutes: member.used.upcoming_minutes(),
+            team: member.team.as_ref().map(|(_, name)| name.to_string()),
+            figures: UsageFiguresBody::show(&member.used, Overage::of(&member.lines)),
+        };
+        let team = |sum: &TeamUsage| TeamUsageBody {
+            id: sum.team.as_ref().map(|(id, _)| id.to_string()),
+            team: sum.team.as_ref().map(|(_, name)| name.to_string()),
+            members: sum.members,
+            figures: UsageFiguresBody::show(&sum.used, Overage::of(&sum.lines)),
         };
         Self {
             month: usage.month.to_string(),
             members: usage.members.iter().map(member).collect(),
+            teams: by_team.then(|| usage.teams.iter().map(team).collect()),
         }
     }
 }

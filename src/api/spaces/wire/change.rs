@@ -8,6 +8,7 @@ use mesto_booking::{
     text::{Name, Slug, TimeZoneName},
 };
 use mesto_service::Failure;
+use mesto_service::spaces::layout::Setting;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -65,8 +66,8 @@ pub struct Change {
     opening_hours: Option<OpeningHours>,
     closures: Option<Vec<Closure>>,
     rules: Option<Rules>,
-    /// Whether the rules name `book_running_slot`, which older clients do not know.
-    names_running_slot: bool,
+    /// The rules that stay although `rules` replaces the others.
+    kept_rules: Vec<Setting>,
     open: Option<bool>,
     visibility: Option<VisibilityBody>,
 }
@@ -95,10 +96,7 @@ impl SpaceChange {
             opening_hours: opening_hours.flatten(),
             closures: closures.flatten(),
             rules: self.rules.as_ref().map(RulesBody::parse),
-            names_running_slot: self
-                .rules
-                .as_ref()
-                .is_some_and(|rules| rules.book_running_slot.is_some()),
+            kept_rules: self.rules.iter().flat_map(RulesBody::left_out).collect(),
             open: self.open,
             visibility: self.visibility,
         };
@@ -122,7 +120,10 @@ impl Change {
     /// Returns the space's details with this change applied.
     pub fn apply(&self, details: SpaceDetails) -> Result<SpaceDetails, Failure> {
         let mut rules = self.rules.unwrap_or(details.rules);
-        if !self.names_running_slot {
+        if self.kept_rules.contains(&Setting::ChargeNoShows) {
+            rules.charge_no_shows = details.rules.charge_no_shows;
+        }
+        if self.kept_rules.contains(&Setting::RunningSlot) {
             rules.book_running_slot = details.rules.book_running_slot;
         }
         let details = SpaceDetails {

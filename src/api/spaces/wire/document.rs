@@ -140,17 +140,14 @@ impl SpaceDocument {
             (Setting::SlotMinutes, self.slot_minutes.is_some()),
             (Setting::Closures, self.closures.is_some()),
             (Setting::Rules, self.rules.is_some()),
-            (
-                Setting::RunningSlot,
-                self.rules
-                    .as_ref()
-                    .is_some_and(|rules| rules.book_running_slot.is_some()),
-            ),
             (Setting::Open, self.open.is_some()),
             (Setting::Visibility, self.visibility.is_some()),
         ];
         let left_out = given.into_iter().filter(|(_, is_given)| !is_given);
-        left_out.map(|(setting, _)| setting).collect()
+        left_out
+            .map(|(setting, _)| setting)
+            .chain(self.rules.iter().flat_map(RulesBody::left_out))
+            .collect()
     }
 
     fn details(&self, fields: &mut Fields) -> Option<SpaceDetails> {

@@ -8,6 +8,7 @@ use mesto_booking::{
     },
     text::TimeZoneName,
 };
+use mesto_service::spaces::layout::Setting;
 use mesto_service::spaces::schedule::known_zone;
 use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
@@ -68,6 +69,11 @@ pub struct RulesBody {
     #[serde(deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = bool, required = false)]
     pub book_running_slot: Option<bool>,
+    /// Whether a booking that is released as a no-show still counts against allowances. If left out, a new space has `false` and an
+    /// existing one keeps its value. A response has it only if it is `true`.
+    #[serde(deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = bool, required = false)]
+    pub charge_no_shows: Option<bool>,
 }
 
 /// The check-in rule. A user who does not check in in time loses the desk.
@@ -107,6 +113,17 @@ impl Default for RulesBody {
 }
 
 impl RulesBody {
+    /// The rules that it leaves out, and that stay because older clients do not know them.
+    pub(super) fn left_out(&self) -> impl Iterator<Item = Setting> + use<> {
+        let rules = [
+            (Setting::RunningSlot, self.book_running_slot),
+            (Setting::ChargeNoShows, self.charge_no_shows),
+        ];
+        rules
+            .into_iter()
+            .filter_map(|(setting, given)| given.is_none().then_some(setting))
+    }
+
     pub(super) fn parse(&self) -> Rules {
         Rules {
             minimum_notice_minutes: self.minimum_notice_minutes,
@@ -120,6 +137,7 @@ impl RulesBody {
             cancel_notice_minutes: self.cancel_notice_minutes,
             check_in: self.check_in.map(CheckInBody::parse),
             book_running_slot: Added(self.book_running_slot.filter(|may| *may)),
+            charge_no_shows: Added((self.charge_no_shows == Some(true)).then_some(())),
         }
     }
 
@@ -136,6 +154,7 @@ impl RulesBody {
             cancel_notice_minutes: rules.cancel_notice_minutes,
             check_in: rules.check_in.map(CheckInBody::show),
             book_running_slot: Some(rules.book_running_slot.0 == Some(true)),
+            charge_no_shows: rules.charge_no_shows.0.map(|()| true),
         }
     }
 }

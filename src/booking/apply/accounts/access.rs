@@ -21,12 +21,13 @@ impl Entry<'_> {
                 refuse_common_passwords,
                 retention,
                 front_desk_sees_members,
+                default_plan,
             } => self.change_settings(
                 registration,
                 verify_email,
                 language,
                 (refuse_common_passwords.0, front_desk_sees_members.0),
-                retention.0.unwrap_or_default(),
+                (retention.0.unwrap_or_default(), default_plan.0),
                 expected_version,
             ),
             AccessCommand::CreateInvite {

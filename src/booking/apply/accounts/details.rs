@@ -1,4 +1,4 @@
-//! An administrator's changes of an account's name, address, phone number and staff note.
+//! An administrator's changes of an account's name, address, phone number, staff note, team and next plan.
 
 use crate::{
     accounts::{
@@ -24,6 +24,7 @@ impl Entry<'_> {
         self.require_admin()?;
         let user = self.account(id)?;
         check_version(expected_version, user.version)?;
+        self.check_membership(&user, &details.membership)?;
         let new = details.email.as_ref();
         let Some(new) = new.filter(|new| user.email.as_ref() != Some(new)) else {
             return Ok(());
@@ -65,6 +66,7 @@ impl Entry<'_> {
             user.note = Added(note);
             self.note(Identity::NoteChanged { user: id });
         }
+        self.change_membership(&mut user, &details.membership);
         if user != before {
             self.save_user(&mut user);
         }

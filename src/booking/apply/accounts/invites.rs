@@ -123,6 +123,7 @@ impl Entry<'_> {
 
     /// Erases an address from all invitations.
     pub(in crate::apply) fn forget_invitations_of(&mut self, email: &Email) {
+        self.forget_team_invitations_to(email);
         for invite in keys::INVITE.list(self.store, None, MAX_INVITES) {
             if invite.email.as_ref() == Some(email) {
                 self.forget_invite(&invite);

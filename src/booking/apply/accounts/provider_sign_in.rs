@@ -186,6 +186,11 @@ impl Entry<'_> {
         {
             self.set_plan(&mut user, plan);
         }
+        if let Some(team) = assertion.team.0
+            && team.is_none_or(|team| self.team(team).is_ok())
+        {
+            self.set_team(&mut user, team, None);
+        }
         if user != before {
             self.save_user(&mut user);
         }

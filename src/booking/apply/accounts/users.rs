@@ -66,6 +66,8 @@ impl Entry<'_> {
             privacy: Added(None),
             phone: Added(None),
             note: Added(None),
+            next_plan: Added(None),
+            team: Added(None),
         };
         keys::USER.save(self.store, &user);
         self.totals().users += 1;
@@ -269,6 +271,7 @@ impl Entry<'_> {
         self.drop_api_tokens_of(user.id);
         self.withdraw_access_made_by(user.id);
         self.forget_emails_to(user.id);
+        user.status = UserStatus::Erased;
         self.end_membership(&mut user);
         // Reminder timers are found through the user's reminder time, so it stays until the last booking is cancelled.
         let left = Preferences {
@@ -285,7 +288,6 @@ impl Entry<'_> {
         user.note = Added(None);
         user.role = Role::Member;
         user.email_verified_at = None;
-        user.status = UserStatus::Erased;
         self.save_user(&mut user);
         self.note(Identity::Erased { user: user.id });
         self.totals().users -= 1;

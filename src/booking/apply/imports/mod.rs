@@ -19,6 +19,7 @@ use crate::{
     instant::DAY_MS,
     keys,
     ledger::EventKind,
+    memberships::terms::MembershipChange,
     reply::{Outcome, Refusal},
 };
 
@@ -62,6 +63,7 @@ impl Entry<'_> {
     ) -> Result<RowOutcome, Refusal> {
         let verdict = judge::member(self.store, (self.stamp, self.actor), &row)?;
         let outcome = verdict.change.outcome();
+        let team = row.team.0.map(|name| self.team_named(name)).transpose()?;
         let user = match verdict.change {
             Change::Create(()) => self.create_user(row.email, row.name, None).id,
             Change::Update(user) => {
@@ -81,9 +83,13 @@ impl Entry<'_> {
             self.change_user(user, row.role, None, plan, None)
                 .expect(JUDGED);
         }
-        if let Some(phone) = row.phone.0 {
+        if row.phone.0.is_some() || team.is_some() {
             let details = DetailsChange {
-                phone: Some(Some(phone)),
+                phone: row.phone.0.map(Some),
+                membership: MembershipChange {
+                    team: team.map(Some),
+                    ..MembershipChange::default()
+                },
                 ..DetailsChange::default()
             };
             self.change_details(user, details);
@@ -110,6 +116,7 @@ impl Entry<'_> {
                 let links = Links {
                     is_guest,
                     has_info: row.title.is_some() || guest.is_some(),
+                    is_imported: true,
                     ..Links::default()
                 };
                 let booking = self.book(row.booking.user, &place, &placement, links);

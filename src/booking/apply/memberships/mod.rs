@@ -1,13 +1,18 @@
-//! Commands about memberships: plans and assigned desks.
+//! Commands about memberships: plans, teams, passes and assigned desks.
 
 mod assignments;
+mod charging;
+mod passes;
 mod plans;
+mod team_managers;
+mod teams;
+mod terms;
 
 use super::Entry;
 use crate::{
     accounts::account::User,
     keys,
-    memberships::MembershipCommand,
+    memberships::{MembershipCommand, terms::MembershipChange},
     reply::{Outcome, Refusal},
 };
 
@@ -32,12 +37,45 @@ impl Entry<'_> {
             MembershipCommand::TakeBackDesk { desk, interval } => {
                 self.take_back_desk(desk, interval)
             }
+            MembershipCommand::SaveTeam {
+                team,
+                change,
+                expected_version,
+                ..
+            } => self
+                .save_team(team, change, expected_version)
+                .map(Outcome::Team),
+            MembershipCommand::DeleteTeam { team, .. } => self.delete_team(team),
+            MembershipCommand::InviteToTeam { email, .. } => self.invite_to_team(email),
+            MembershipCommand::AcceptTeamInvitation { invitation, .. } => {
+                self.accept_team_invitation(invitation)
+            }
+            MembershipCommand::DeleteTeamInvitation { invitation, .. } => {
+                self.delete_team_invitation(invitation)
+            }
+            MembershipCommand::RemoveFromTeam { user, .. } => self.remove_from_team(user),
+            MembershipCommand::GivePass {
+                user,
+                allowance,
+                expires_on,
+                ..
+            } => self.give_pass(user, allowance, expires_on),
+            MembershipCommand::RemovePass { user, pass, .. } => self.remove_pass(user, pass),
         }
     }
 
-    /// Takes the plan and the desks from an account that is being erased. The caller saves the account.
+    /// Takes the plan, the team, the passes and the desks from an account whose status has become erased. The caller saves the account.
     pub(super) fn end_membership(&mut self, user: &mut User) {
         self.set_plan(user, None);
+        let nothing = MembershipChange {
+            team: Some(None),
+            manages_team: None,
+            next_plan: Some(None),
+        };
+        self.change_membership(user, &nothing);
+        for pass in keys::PASS.all_of(self.store, user.id) {
+            keys::PASS.delete(self.store, (user.id, pass.id));
+        }
         // The index is empty in format 6.
         for desk in keys::DESK_OF_OWNER.all_of(self.store, user.id) {
             let desk = keys::DESK.get(self.store, desk);

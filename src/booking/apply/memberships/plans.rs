@@ -1,13 +1,20 @@
-//! Creating, changing and deleting membership plans, and giving one to a user.
+//! Creating, changing and deleting membership plans.
 
 use crate::{
-    accounts::{account::User, identity::Identity},
+    accounts::identity::Identity,
     apply::{Entry, check_version, full},
-    format::Added,
+    format::{self, Added},
     ids::MembershipPlanId,
-    keys::{self, pending_work::PendingWork},
-    memberships::plan::{MAX_PLANS, MembershipPlan, PlanChange},
+    keys::{
+        self,
+        pending_work::{Affected, PendingWork},
+    },
+    memberships::{
+        plan::{MAX_PLANS, MembershipPlan, PlanChange},
+        terms::{Grant, default_plan},
+    },
     reply::{Kind, Outcome, Refusal},
+    statistics::Month,
 };
 use std::collections::BTreeSet;
 
@@ -39,6 +46,9 @@ impl Entry<'_> {
                 zones: BTreeSet::new(),
                 kinds: BTreeSet::new(),
                 hours_per_month: None,
+                allowances: Added(None),
+                charges_guests: Added(None),
+                future_members: Added(None),
                 members: 0,
                 version: 0,
             },
@@ -55,7 +65,24 @@ impl Entry<'_> {
             plan.version += 1;
             keys::MEMBERSHIP_PLAN.save(self.store, &plan);
             self.note(Identity::PlanSaved { plan: plan.id });
-            if plan.members > 0 && keys::WAIT.list(self.store, None, 1).pop().is_some() {
+            let is_in_use = plan.members > 0
+                || plan.future_members.0.is_some()
+                || default_plan(self.store) == Some(plan.id);
+            if id.is_some() && format::has_allowances(self.stamp.format) {
+                let month = self.month();
+                keys::FORMER_PLAN.keep_before(
+                    self.store,
+                    plan.id,
+                    month,
+                    &Grant::from(old.clone()),
+                );
+            }
+            if is_in_use
+                && (&plan.allowances, plan.charges_guests) != (&old.allowances, old.charges_guests)
+            {
+                self.resettle(Affected::Plan(Some(plan.id)), self.month(), None);
+            }
+            if is_in_use && keys::WAIT.list(self.store, None, 1).pop().is_some() {
                 let (plan, after) = (plan.id, None);
                 self.defer(&PendingWork::PlanChanged { plan, after });
             }
@@ -65,43 +92,19 @@ impl Entry<'_> {
 
     pub(super) fn delete_plan(&mut self, id: MembershipPlanId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        let members = self.membership_plan(id)?.members;
+        let plan = self.membership_plan(id)?;
+        let members = plan.members + plan.future_members.0.unwrap_or(0);
         if members > 0 {
             return Err(Refusal::PlanInUse { members });
+        }
+        if default_plan(self.store) == Some(id) {
+            return Err(Refusal::PlanIsDefault);
+        }
+        if format::has_allowances(self.stamp.format) {
+            keys::FORMER_PLAN.put(self.store, (id, Month::LAST), &plan.into());
         }
         keys::MEMBERSHIP_PLAN.delete(self.store, id);
         self.note(Identity::PlanDeleted { plan: id });
         Ok(Outcome::Done)
-    }
-
-    /// Gives a user a plan that exists, or none. Returns whether that is a change; the caller saves the account.
-    pub(in crate::apply) fn set_plan(
-        &mut self,
-        user: &mut User,
-        plan: Option<MembershipPlanId>,
-    ) -> bool {
-        let old = std::mem::replace(&mut user.plan, Added(plan)).0;
-        if old == plan {
-            return false;
-        }
-        self.count_members(old, |members| members - 1);
-        self.count_members(plan, |members| members + 1);
-        let user = user.id;
-        self.note(Identity::PlanSet { user, plan });
-        // The new plan may allow a desk for which the user was skipped.
-        let waits = keys::WAIT_OF_USER
-            .all_entries_of(self.store, user)
-            .into_iter();
-        self.promotion.resolved.extend(waits.map(|(wait, _)| wait));
-        true
-    }
-
-    fn count_members(&mut self, plan: Option<MembershipPlanId>, change: fn(u32) -> u32) {
-        if let Some(id) = plan {
-            let plan = self.membership_plan(id);
-            let mut plan = plan.expect("a plan with members is not deleted");
-            plan.members = change(plan.members);
-            keys::MEMBERSHIP_PLAN.save(self.store, &plan);
-        }
     }
 }

@@ -4,24 +4,26 @@ use super::{Case, only_shrinks};
 use crate::{
     authorization::authority,
     bookings::{booking::Booking, info::MAX_OPEN_GUESTS},
-    command::Actor,
+    command::{Actor, Placement},
     format,
     ids::{BookingId, DeskId, UserId},
-    instant::{Instant, Interval},
+    instant::Instant,
     keys,
+    memberships::team::is_kept_from,
     reply::{Kind, Quota, Refusal},
+    statistics::Month,
     store::Store,
 };
 
 /// Whether the caller may seat a guest of `host` at a desk. Staff of its space may; a member needs the rule of its zone or space,
-/// and a membership plan that includes the desk, if they have one.
+/// and must be allowed the desk themselves by their plan of that month and by their team.
 /// `moving` is a booking that does not count.
 pub(crate) fn may_host(
     store: &dyn Store,
     now: Instant,
     actor: Actor,
     (host, moving): (UserId, Option<BookingId>),
-    desk: DeskId,
+    (desk, month): (DeskId, Month),
 ) -> Result<(), Refusal> {
     let desk = keys::DESK
         .get(store, desk)
@@ -33,9 +35,12 @@ pub(crate) fn may_host(
         (count < usize::from(max)).then_some(()).ok_or(refusal)
     };
     if !authority(store, actor)?.manages(desk.space) {
-        let plan = crate::query::plan_of_user(store, host);
+        let plan = crate::query::plan_in_month(store, host, month);
         if plan.is_some_and(|plan| !plan.allows(Some(host), &desk)) {
             return Err(Refusal::NotInPlan);
+        }
+        if is_kept_from(store, host, &desk) {
+            return Err(Refusal::TeamsOnly);
         }
         let space = keys::SPACE
             .get(store, desk.space)
@@ -54,9 +59,9 @@ pub(crate) fn may_move_guest(
     (now, format): (Instant, u32),
     actor: Actor,
     booking: &Booking,
-    (desk, interval): (DeskId, Interval),
+    (desk, placement): (DeskId, &Placement),
 ) -> Result<(), Refusal> {
-    if !booking.is_guest() || only_shrinks(booking, (desk, interval)) {
+    if !booking.is_guest() || only_shrinks(booking, (desk, placement.interval)) {
         return Ok(());
     }
     let adds_no_guest = || {
@@ -64,7 +69,13 @@ pub(crate) fn may_move_guest(
         format::judges_changes_on_what_they_add(format)
             && desk.is_some_and(|desk| (desk.space, desk.zone) == (booking.space, booking.zone))
     };
-    match may_host(store, now, actor, (booking.user, Some(booking.id)), desk) {
+    match may_host(
+        store,
+        now,
+        actor,
+        (booking.user, Some(booking.id)),
+        (desk, placement.month()),
+    ) {
         Err(Refusal::QuotaExceeded(_)) if adds_no_guest() => Ok(()),
         verdict => verdict,
     }

@@ -1,55 +1,102 @@
-//! The rules of memberships: the user's plan and its monthly hours (rule 5), and assigned desks (rule 6).
+//! The rules of memberships: the user's plan, team and allowances (rule 5), and assigned desks (rule 6).
 
 use super::{Case, Verdict, kept};
 use crate::{
     accounts::account::User,
     format,
+    ids::UserId,
     instant::{HOUR_MS, Interval},
     keys,
     memberships::{
-        allowance::{booked_ms, part_in},
+        balance::{self, PROPOSED, Proposal},
+        charges::Cover,
+        month::{Booked, booked_ms, part_in},
         plan::MembershipPlan,
+        settlement,
+        team::is_kept_from,
+        terms::default_plan,
     },
     reply::{Quota, Refusal},
+    scratch_store::ScratchStore,
     statistics::Month,
 };
 
+/// The membership of a user who has a plan or a team.
+pub(super) struct Membership {
+    /// The plans of the month in which the candidate starts, and of the next one.
+    plans: [Option<MembershipPlan>; 2],
+}
+
 impl Case<'_> {
-    /// Saves reading the candidate's user again, who most often has no plan.
+    /// Saves reading the candidate's user again.
     pub(crate) fn with_account(mut self, account: &User) -> Self {
-        if account.id == self.candidate.user && account.plan.0.is_none() {
-            self.plan = None.into();
+        if account.id == self.candidate.user {
+            self.membership = self.membership_of(account).into();
         }
         self
     }
 
-    fn membership_plan(&self) -> Option<&MembershipPlan> {
-        // Promotion counts the keys that it reads, so format 6 must read no more than it did.
-        let read = || {
-            let user = format::has_membership_plans(self.format).then_some(self.candidate.user)?;
-            let plan = keys::USER.get(self.store, user)?.plan.0?;
-            keys::MEMBERSHIP_PLAN.get(self.store, plan).map(Box::new)
-        };
-        self.plan.get_or_init(read).as_deref()
+    /// The user whose allowances the candidate may use: its own, or a guest's host.
+    pub(crate) fn payer(&self) -> Option<UserId> {
+        Some(self.host().unwrap_or(self.candidate.user)).filter(|it| *it != UserId::NOBODY)
     }
 
-    /// A plan that came after a booking does not prevent shortening it.
-    pub(super) fn in_plan(&self) -> Verdict {
-        let is_allowed = |plan: &MembershipPlan| {
-            plan.allows(Some(self.candidate.user), &self.desk) || self.only_shrinks()
-        };
-        kept(self.membership_plan().is_none_or(is_allowed), || {
-            Refusal::NotInPlan
+    fn membership_of(&self, user: &User) -> Option<Box<Membership>> {
+        let month = self.candidate.placement.month();
+        let mut ids = [month, month.next()].map(|month| user.plan_in(month));
+        // Promotion counts the keys that it reads, so an older format must read no more than it did.
+        if ids.contains(&None) && format::has_allowances(self.format) {
+            let default = default_plan(self.store);
+            ids = ids.map(|own| own.or(default));
+        }
+        (ids != [None, None] || user.team().is_some()).then(|| {
+            let plans = ids.map(|id| keys::MEMBERSHIP_PLAN.get(self.store, id?));
+            Box::new(Membership { plans })
         })
+    }
+
+    fn membership(&self) -> Option<&Membership> {
+        let read = || {
+            let user = self.host().unwrap_or(self.candidate.user);
+            let user = format::has_membership_plans(self.format).then_some(user)?;
+            self.membership_of(&keys::USER.get(self.store, user)?)
+        };
+        self.membership.get_or_init(read).as_deref()
+    }
+
+    /// The months that the candidate can touch, with the user's plans then. A guest is held to none.
+    fn plans(&self) -> impl Iterator<Item = (Month, &MembershipPlan)> {
+        let month = self.candidate.placement.month();
+        let own = self
+            .membership()
+            .filter(|_| self.candidate.user != UserId::NOBODY);
+        let plans = own
+            .into_iter()
+            .flat_map(move |it| [month, month.next()].into_iter().zip(&it.plans));
+        plans.filter_map(|(month, plan)| Some((month, plan.as_ref()?)))
+    }
+
+    /// A plan or a team's zone that came after a booking does not prevent shortening it.
+    pub(super) fn in_plan(&self) -> Verdict {
+        let (user, local) = (self.candidate.user, self.candidate.placement.local);
+        let refuses = |(month, plan): (Month, &MembershipPlan)| {
+            !plan.allows(Some(user), &self.desk)
+                && (month == Month::of(local.date)
+                    || part_in(month, self.interval(), local).is_some())
+        };
+        if self.plans().any(refuses) {
+            return kept(self.only_shrinks(), || Refusal::NotInPlan);
+        }
+        let is_kept = format::has_allowances(self.format)
+            && user != UserId::NOBODY
+            && is_kept_from(self.store, user, &self.desk);
+        kept(!is_kept || self.only_shrinks(), || Refusal::TeamsOnly)
     }
 
     /// A change that adds no time to a month passes, even if the user is over a limit that was lowered.
     pub(super) fn hours_per_month(&self) -> Verdict {
-        let Some(max) = self.membership_plan().and_then(|plan| plan.hours_per_month) else {
-            return Verdict::Satisfied;
-        };
         let local = self.candidate.placement.local;
-        let fits = |month: Month| {
+        let fits = |month: Month, max: u16| {
             let ms =
                 |interval, local| part_in(month, interval, local).map_or(0, Interval::length_ms);
             let old = self.candidate.moving.map(|moving| moving.booking);
@@ -63,10 +110,69 @@ impl Case<'_> {
                 || booked_ms(self.store, self.candidate.user, month) + added_ms
                     <= u64::from(max) * HOUR_MS
         };
-        let month = Month::of(local.date);
-        kept(fits(month) && fits(month.next()), || {
-            Refusal::QuotaExceeded(Quota::HoursPerMonth { max })
+        let exceeded = self
+            .plans()
+            .find_map(|(month, plan)| plan.hours_per_month.filter(|max| !fits(month, *max)));
+        exceeded.map_or(Verdict::Satisfied, |max| {
+            Verdict::Broken(Refusal::QuotaExceeded(Quota::HoursPerMonth { max }))
         })
+    }
+
+    /// The bookings that the candidate becomes: itself, and the part of a running booking that stays at its old desk.
+    pub(crate) fn as_booked(&self) -> impl Iterator<Item = Booked> + use<> {
+        let old = self
+            .candidate
+            .moving
+            .map(|moving| Booked::from(moving.booking));
+        let new = Booked {
+            id: old.map_or(PROPOSED, |old| old.id),
+            kind: old
+                .filter(|_| self.only_shrinks())
+                .map_or(self.desk.kind(), |old| old.kind),
+            interval: self.interval(),
+            local: self.candidate.placement.local,
+            is_guest: self.candidate.user == UserId::NOBODY,
+        };
+        let used = old.zip(self.used()).map(|(old, interval)| Booked {
+            id: PROPOSED,
+            interval,
+            ..old
+        });
+        std::iter::once(new).chain(used)
+    }
+
+    /// A candidate is refused if it adds to the overage that no allowance permits.
+    pub(super) fn allowances(&self) -> Verdict {
+        let payer = self.payer().filter(|_| format::has_allowances(self.format));
+        let Some(user) = payer.filter(|_| self.membership().is_some()) else {
+            return Verdict::Satisfied;
+        };
+        let added = Vec::from_iter(self.as_booked());
+        let replaced = self.candidate.moving.map(|it| Booked::from(it.booking));
+        let proposal = Proposal {
+            user,
+            replaced,
+            added: &added,
+        };
+        for (month, settled) in proposal.settle(&mut ScratchStore::over(self.store)) {
+            self.is_charged
+                .set(self.is_charged.get() || !settled.after.is_empty());
+            let mut changes = settled.changes();
+            if let Some((key, ..)) =
+                changes.find(|(_, cover, more)| *cover == Cover::Excess && *more > 0)
+            {
+                let (new, first) = (added[0], self.candidate.placement.local.date);
+                let date = new.days_in(month).next().map_or(first, |(date, _)| date);
+                return Verdict::Broken(Refusal::QuotaExceeded(Quota::Allowance {
+                    kind: new.kind,
+                    month,
+                    unit: key.unit,
+                    max: settlement::terms(self.store, user, month).amount(key),
+                    left: balance::left_on(self.store, user, new.kind, date).unwrap_or_default(),
+                }));
+            }
+        }
+        Verdict::Satisfied
     }
 
     /// Time that has passed is nobody's to keep, so past bookings can be imported.

@@ -6,7 +6,7 @@
 //!   (then: placed by the space's present schedule? if not, the proposer places it again)
 //! 3 on the grid, in opening hours, no closure     the proposer's verdict
 //! 4 not started, or in its first slot where that is allowed
-//! 5 notice, days ahead, longest, shortest, membership plan, open bookings, hours a week, hours a month
+//! 5 notice, days ahead, longest, shortest, membership plan, open bookings, hours a week, hours a month, allowances
 //! 6 the desk is not blocked, not assigned to another, is free, and the buffers around
 //! 7 the user has no other booking of that kind
 //! ```
@@ -40,12 +40,14 @@ use crate::{
     ids::{BookingId, DeskId, SpaceId, UserId},
     instant::{DAY_MS, HOUR_MS, Instant, Interval, MINUTE_MS},
     keys::{self, desk_sheet::Taken},
-    memberships::plan::MembershipPlan,
     reply::{Kind, Refusal},
     spaces::layout::{Desk, Rules, Space, ZoneRules},
     store::Store,
 };
-use std::{cell::OnceCell, sync::Arc};
+use std::{
+    cell::{Cell, OnceCell},
+    sync::Arc,
+};
 
 /// The shortest booking, in milliseconds. It bounds the length of a sheet. No slot is this short.
 pub(crate) const MIN_BOOKING_MS: u64 = 10 * MINUTE_MS;
@@ -106,13 +108,13 @@ rules! {
     LongestBooking = "longest_booking";
     /// 5: it is not too short.
     ShortestBooking = "shortest_booking";
-    /// 5: the user's membership plan includes the desk.
+    /// 5: the user's membership plan includes the desk, and its zone is not kept for other teams.
     InPlan = "in_plan";
     /// 5: the user's open bookings.
     OpenBookings = "open_bookings";
     /// 5: the user's hours of the week.
     HoursPerWeek = "hours_per_week";
-    /// 5: the hours a month of the user's membership plan.
+    /// 5: the hours a month of the user's membership plan, and the user's allowances.
     HoursPerMonth = "hours_per_month";
     /// 6: the desk is not blocked.
     NotBlocked = "not_blocked";
@@ -219,6 +221,8 @@ pub(crate) struct Place {
     pub(crate) slots: u16,
     /// The check-in window, if check-in is required.
     pub(crate) check_in: Option<Interval>,
+    /// Whether the booking is charged to an allowance.
+    pub(crate) is_charged: bool,
 }
 
 /// The space and the rules of one zone. A caller that judges many desks reads them once.
@@ -260,8 +264,10 @@ pub(crate) struct Case<'a> {
     actor: Option<Actor>,
     /// The host, if the candidate is a new booking for a guest.
     host: Option<UserId>,
-    /// The user's membership plan, read on first use.
-    plan: OnceCell<Option<Box<MembershipPlan>>>,
+    /// The plan and team of the user or host, read on first use; `None` without either.
+    membership: OnceCell<Option<Box<memberships::Membership>>>,
+    /// Set when the allowances were judged, and one is charged.
+    is_charged: Cell<bool>,
 }
 
 /// A value that was read for this case alone, or is shared by several cases.
@@ -354,7 +360,8 @@ impl<'a> Case<'a> {
             candidate,
             desk: Borrowed::Own(desk),
             context: Borrowed::Own(context),
-            plan: OnceCell::new(),
+            membership: OnceCell::new(),
+            is_charged: Cell::new(false),
             rules,
             actor: None,
             host: None,
@@ -376,7 +383,8 @@ impl<'a> Case<'a> {
             candidate,
             desk: Borrowed::Shared(desk),
             context: Borrowed::Shared(context),
-            plan: OnceCell::new(),
+            membership: OnceCell::new(),
+            is_charged: Cell::new(false),
             rules: context.limits(),
             actor: None,
             host: None,
@@ -402,6 +410,7 @@ impl<'a> Case<'a> {
     pub(crate) fn place(&self) -> Place {
         Place {
             check_in: self.check_in_window(),
+            is_charged: self.is_charged.get(),
             desk: self.desk.clone(),
             slots: self
                 .slots()
@@ -459,7 +468,10 @@ impl<'a> Case<'a> {
             Rule::OpenBookings => self.open_bookings(),
             Rule::HoursPerWeek => self.hours_per_week(),
             Rule::InPlan => self.in_plan(),
-            Rule::HoursPerMonth => self.hours_per_month(),
+            Rule::HoursPerMonth => match self.hours_per_month() {
+                Verdict::Satisfied => self.allowances(),
+                broken => broken,
+            },
             Rule::NotAssigned => self.not_assigned(),
             Rule::NotBlocked => self.not_blocked(),
             Rule::DeskFree => self.desk_free(),

@@ -13,6 +13,7 @@ use mesto_booking::{
 /// Returns the bytes of a log entry with this command.
 pub(crate) fn encode(dedup: DedupKey, actor: Actor, command: Command) -> Vec<u8> {
     let envelope = Envelope {
+        month: Default::default(),
         dedup,
         fingerprint: Fingerprint::of(&[]),
         actor,

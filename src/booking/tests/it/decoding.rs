@@ -193,7 +193,9 @@ proptest! {
         let command = Command::CreateBooking { for_user: None, desk: DeskId::from_number(desk), placement };
         let fingerprint = Fingerprint::from_bytes(key);
         let envelope =
-            Envelope { dedup: DedupKey::Client(key), fingerprint, actor: Actor::System, command, draw };
+            Envelope { dedup: DedupKey::Client(key), fingerprint, actor: Actor::System, command, draw,
+month: Default::default(),
+};
         prop_assert_eq!(Envelope::decode(&envelope.encode()), Ok(envelope));
     }
 

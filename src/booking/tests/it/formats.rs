@@ -129,6 +129,7 @@ fn only_a_cluster_whose_first_account_has_format_7_refuses_common_passwords() {
         language: None,
         expected_version: None,
         refuse_common_passwords: Added(Some(false)),
+        default_plan: Default::default(),
     };
     golden.pin("change_settings", change);
 }

@@ -29,6 +29,7 @@ fn member(email: &str, name: &str) -> MemberRow {
         name: Some(name.parse().unwrap()),
         role: None,
         plan: None,
+        team: Default::default(),
     }
 }
 

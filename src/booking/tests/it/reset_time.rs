@@ -83,6 +83,7 @@ fn time_reset_caps_token_access_from_a_future_sign_in() {
             role: None,
             plan: None,
             signed_in_as: None,
+            team: Default::default(),
         },
         other_admin: None,
         refresh_token_hash: TokenHash::new([1; 32]),

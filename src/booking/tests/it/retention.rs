@@ -23,6 +23,7 @@ pub(crate) fn keep_for(world: &mut World, guest_days: Option<u16>, booking_days:
             guest_retention_days: guest_days,
             anonymize_after_days: Some(booking_days),
         })),
+        default_plan: Default::default(),
     };
     world.must(Actor::Operator, change.into());
 }

@@ -69,6 +69,7 @@ impl World {
         command: Command,
     ) -> Reply {
         let envelope = Envelope {
+            month: Default::default(),
             dedup,
             fingerprint: Fingerprint::of(&[body]),
             actor,
@@ -277,6 +278,7 @@ pub(crate) fn local_of(moment: Instant) -> LocalStart {
     LocalStart {
         date: date.unwrap(),
         minute,
+        clock_change: Default::default(),
     }
 }
 

@@ -129,9 +129,10 @@ fn sentence(
         EventKind::Identity(Identity::PlanSet { plan: None, .. }) => {
             Some(locale.t("membership-no-plan"))
         }
+        EventKind::Identity(Identity::TeamSet { team: None, .. }) => Some(locale.t("team-no-team")),
         EventKind::Imported { bookings } => Some(bookings.to_string()),
         _ => shown
-            .plan
+            .plan_or_team
             .as_ref()
             .or(shown.hall.as_ref())
             .map(ToString::to_string),
@@ -152,6 +153,10 @@ fn sentence(
         EventKind::Imported { .. } => "audit-imported",
         EventKind::Identity(Identity::RoleSet { .. }) => "person-role",
         EventKind::Identity(Identity::PlanSet { .. }) => "person-plan",
+        EventKind::Identity(Identity::TeamSet {
+            is_manager: true, ..
+        }) => "person-team-manager",
+        EventKind::Identity(Identity::TeamSet { .. }) => "person-team",
         EventKind::Identity(Identity::DeskAssigned { .. }) => "notice-assigned",
         EventKind::Identity(Identity::DeskUnassigned { .. }) => "notice-unassigned",
         EventKind::Identity(Identity::Admitted { .. }) => "person-admitted",
@@ -191,6 +196,7 @@ fn link(shown: &ShownRecord) -> Option<String> {
         EventKind::Identity(Identity::ProviderSaved { provider }) => {
             Some(format!("/admin/identity-providers/{provider}"))
         }
+        EventKind::Identity(Identity::TeamSaved { team }) => Some(format!("/admin/teams/{team}")),
         EventKind::Webhook(event) => Some(format!("/admin/webhooks/{}", event.webhook)),
         _ => shown.account.as_ref().map(people::path).or_else(|| {
             let space = format!("/admin/spaces/{}", shown.space.as_ref()?.0);

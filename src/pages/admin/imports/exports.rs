@@ -1,4 +1,4 @@
-//! Downloads of members, desks, bookings and usage, and the links to them.
+//! Downloads of members, desks, bookings, usage and the statement, and the links to them.
 
 use axum::{
     extract::{Path, RawQuery},
@@ -24,6 +24,7 @@ pub(super) const fn name_of(subject: Subject) -> &'static str {
         Subject::Desks => "files-desks",
         Subject::Bookings => "files-bookings",
         Subject::Usage => "usage",
+        Subject::Statement => "statement",
     }
 }
 
@@ -44,7 +45,7 @@ pub(in crate::admin) fn file_links(
     };
     html! {
         p.links.files {
-            @if subject != Subject::Usage { a href=(links::with_query(&import, space.cloned())) { (locale.t(&format!("import-{}", subject.name()))) } }
+            @if !matches!(subject, Subject::Usage | Subject::Statement) { a href=(links::with_query(&import, space.cloned())) { (locale.t(&format!("import-{}", subject.name()))) } }
             @for (format, id) in [("xlsx", "export-xlsx"), ("csv", "export-csv")] {
                 a href=(export(format)) aria-label={ (locale.t(id)) ": " (locale.t(name_of(subject))) } { (locale.t(id)) }
             }

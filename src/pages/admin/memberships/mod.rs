@@ -1,5 +1,8 @@
-//! Admin pages for memberships: plans, assigned desks, and usage by member.
+//! The admin pages of memberships: plans, teams, assigned desks, usage and month's end.
 
+pub(super) mod allowances;
 pub(super) mod desks;
 pub(super) mod plans;
+pub(super) mod statement;
+pub(super) mod teams;
 pub(super) mod usage;

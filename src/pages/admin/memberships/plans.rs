@@ -11,6 +11,7 @@ use mesto_booking::{
 };
 use mesto_service::{Failure, collation::sorted_by_name, memberships::plans::Place};
 
+use super::allowances;
 use crate::{
     PageResult,
     admin::{
@@ -43,8 +44,8 @@ async fn list_page(admin_ctx: &AdminContext, query: Option<&str>, sent: Sent<'_>
     let places = &places.indexed.value;
     let main = html! {
         (success_banner(ctx, query))
-        div.page-head { h1 { (locale.t("membership-plans")) } a.button.small href="/admin/usage" { (locale.t("usage")) } }
-        p.lead { (locale.t("membership-plans-why")) }
+        div.page-head { h1 { (locale.t("membership-plans")) } a.button.small href="/admin/statement" { (locale.t("statement")) } }
+        p.lead { (locale.t("membership-plans-why")) " " a href="/admin/settings#default-plan" { (locale.t("default-plan")) } }
         div.cards {
             @for plan in sorted_by_name(&plans.indexed.value, |plan| plan.name.as_str()) {
                 section.card {
@@ -90,7 +91,7 @@ async fn plan_page(
         form.card.stack method="post" action={ "/admin/plans/" (plan.id) } data-send {
             (Draft::new(ctx, sent).version("version", plan.version))
             (fields(ctx, Some(plan), &places.indexed.value, sent))
-            p.hint { (locale.t("membership-change-hint")) }
+            p.hint { (locale.t("allowances-change-hint")) }
             button.main { (locale.t("save")) }
         }
         form.card.stack method="post" action={ "/admin/plans/" (plan.id) "/delete" } data-send {
@@ -136,6 +137,7 @@ fn fields(
         .into_iter()
         .map(|(id, name)| (id.to_string(), name));
     let kinds = DeskKind::ALL.map(|kind| (kind.name().to_owned(), kind_name(locale, kind)));
+    let charges_guests = plan.is_some_and(|plan| plan.charges_guests.0.is_some());
     let own_spaces = texts(plan.iter().flat_map(|plan| &plan.spaces));
     let own_zones = texts(plan.iter().flat_map(|plan| &plan.zones));
     let own_kinds = texts(
@@ -150,6 +152,9 @@ fn fields(
             (line("name", "place-name", "text", name, None))
             (line("hours_per_month", "membership-hours", "number", hours, Some(locale.t("membership-hours-hint"))))
         }
+        (allowances::rows(ctx, sent, plan.map_or(&[], MembershipPlan::allowances)))
+        label.check { input type="checkbox" name="charge_guests" value="yes" checked[draft.ticked("charge_guests", "yes", charges_guests)]; span { (locale.t("allowance-charge-guests")) } }
+        (draft.shown("charge_guests", charges_guests.then_some("yes")))
         p.hint { (locale.t("membership-lists-hint")) }
         div.columns {
             (checkboxes(ctx, draft, ("spaces", "membership-spaces"), spaces.collect(), &own_spaces))
@@ -159,11 +164,11 @@ fn fields(
     }
 }
 
-fn texts(items: impl Iterator<Item = impl Display>) -> BTreeSet<String> {
+pub(super) fn texts(items: impl Iterator<Item = impl Display>) -> BTreeSet<String> {
     items.map(|item| item.to_string()).collect()
 }
 
-fn checkboxes(
+pub(super) fn checkboxes(
     ctx: &PageContext,
     draft: Draft<'_>,
     (name, legend): (&str, &str),
@@ -195,6 +200,7 @@ fn checkboxes(
 async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Result<(), Failure> {
     let mut wrong = Vec::new();
     let hours = number(form, "hours_per_month", 0..=MAX_HOURS_PER_MONTH, &mut wrong);
+    let allowances = allowances::parse_rows(form, &mut wrong);
     require_valid(wrong)?;
     let list = |name| Some(Some(form.all(name).to_vec()));
     let request = MembershipPlanChange {
@@ -203,6 +209,10 @@ async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Resu
         zones: list("zones"),
         kinds: list("kinds"),
         hours_per_month: Some(hours),
+        charge_guests: allowances
+            .is_some()
+            .then(|| form.optional("charge_guests").is_some()),
+        allowances: allowances.map(Some),
     };
     let (request, keyed) = (request.parse()?, form.write());
     let (service, version) = (admin_ctx.ctx.service(), form.text("version").parse().ok());

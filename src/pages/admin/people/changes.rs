@@ -1,15 +1,20 @@
-//! The forms of a member's page: details, plan, role, suspension, the second factor, the invitation link and erasure.
+//! The forms of a member's page: details, plan, team, role, suspension, the second factor, the invitation link and erasure.
 
 use axum::extract::Path;
 use maud::html;
-use mesto_api::accounts::wire::{account::RoleBody, admin::UserChangeRequest};
+use mesto_api::accounts::wire::{
+    account::RoleBody,
+    admin::{NextPlanBody, UserChangeRequest},
+};
 use mesto_booking::{
     Refusal,
     accounts::account::{Role, User},
 };
 use mesto_service::{Failure, imports::invitations::INVITATION_DAYS};
 
-use super::{PATH, has_account, member, name, path, plan_name, plan_value, role_value};
+use super::{
+    PATH, has_account, member, name, path, plan_name, plan_value, role_value, team_name, team_value,
+};
 use crate::{
     PageError, PageResult,
     admin::{
@@ -47,6 +52,18 @@ fn request(form: &Form, old: &User) -> UserChangeRequest {
         space: Some(space.to_owned()).filter(|it| !it.is_empty()),
         status: form.optional("status"),
         plan: sent("plan"),
+        next_plan: sent("next_plan/from").map(|from| {
+            from.map(|from| NextPlanBody {
+                plan: form.optional("next_plan/plan"),
+                from,
+            })
+        }),
+        team: sent("team"),
+        // The box follows a hidden "no". It means nothing beside "no team".
+        manages_team: form
+            .all("manages_team")
+            .last()
+            .map(|it| it == "yes" && sent("team") != Some(None)),
         cancel_bookings: form.optional("cancel_bookings").map(|_| true),
         display_name: changed("display_name", old.display_name.clone().map(String::from)),
         email: changed("email", old.email.clone().map(String::from)).map(Option::unwrap_or_default),
@@ -119,6 +136,18 @@ async fn notice(
         let plans = read(|consistency| ctx.service().plans(admin, consistency)).await?;
         let plan = plan_name(ctx, &plan_value(new), &plans.indexed.value);
         ("person-plan", plan, Some(("plan", plan_value(old))))
+    } else if has("team") || has("manages_team") {
+        let teams = read(|consistency| ctx.service().teams(admin, consistency)).await?;
+        let id = if new.team.0.is_some_and(|it| it.is_manager) {
+            "person-team-manager"
+        } else {
+            "person-team"
+        };
+        (
+            id,
+            team_name(ctx, new.team(), &teams.indexed.value),
+            Some(("team", team_value(old))),
+        )
     } else if has("status") && new.is_active() {
         (
             "person-admitted",
@@ -142,7 +171,20 @@ async fn notice(
         &[("name", name(ctx, new).into()), ("value", value.into())],
     ));
     Ok(match undo.filter(|_| new.version != old.version) {
-        Some(field) => notice.undo(path(new), [field, ("version", new.version.to_string())]),
+        Some(field) => {
+            let managed = if old.team.0.is_some_and(|it| it.is_manager) {
+                "yes"
+            } else {
+                "no"
+            };
+            let managed = (field.0 == "team").then(|| ("manages_team", managed.to_owned()));
+            notice.undo(
+                path(new),
+                [field, ("version", new.version.to_string())]
+                    .into_iter()
+                    .chain(managed),
+            )
+        }
         None => notice,
     })
 }

@@ -53,6 +53,7 @@ struct Params {
     /// The start of an address, from an older link.
     email: String,
     plan: String,
+    team: String,
     role: String,
     status: String,
     sort: String,
@@ -75,6 +76,7 @@ impl Params {
                 "q" => params.q = value.chars().take(PersonSearch::MAX_CHARS).collect(),
                 "email" => params.email = address_in_query(value.trim()).to_lowercase(),
                 "plan" => params.plan = value.to_string(),
+                "team" => params.team = value.to_string(),
                 "role" => params.role = known("user-role", parse_role(&value).is_some()),
                 "status" => params.status = known("state", parse_user_status(&value).is_some()),
                 "sort" => params.sort = known("order", column(&value).is_some()),
@@ -95,6 +97,7 @@ impl Params {
             },
             words: PersonSearch::new(&self.q),
             plan: given(&self.plan),
+            team: given(&self.team),
         }
     }
 
@@ -103,6 +106,7 @@ impl Params {
             ("q", &self.q),
             ("email", &self.email),
             ("plan", &self.plan),
+            ("team", &self.team),
             ("role", &self.role),
             ("status", &self.status),
             ("sort", &self.sort),
@@ -131,6 +135,9 @@ pub(crate) async fn show(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     let found = loop {
         let search = params.search();
         match read(|consistency| service.directory(staff, consistency, &search, window)).await {
+            Err(Failure::NotFound("team")) if search.team.is_some() => params
+                .ignored
+                .note("team", &std::mem::take(&mut params.team)),
             Err(Failure::NotFound(_)) if search.plan.is_some() => params
                 .ignored
                 .note("membership-plan", &std::mem::take(&mut params.plan)),
@@ -211,6 +218,13 @@ fn filters(ctx: &PageContext, params: &Params, directory: &Directory) -> Markup 
     let plans = any()
         .chain(plans)
         .chain([("none".to_owned(), locale.t("membership-no-plan"))]);
+    let teams = directory
+        .teams
+        .iter()
+        .map(|team| (team.id.to_string(), team.name.to_string()));
+    let teams = any()
+        .chain(teams)
+        .chain([("none".to_owned(), locale.t("team-no-team"))]);
     let typed = if params.q.is_empty() {
         &params.email
     } else {
@@ -220,6 +234,7 @@ fn filters(ctx: &PageContext, params: &Params, directory: &Directory) -> Markup 
         form.filter.compact method="get" action=(PATH) data-updates="results" {
             label.field.search { span { (locale.t("picker-placeholder")) } input type="search" name="q" value=(typed) maxlength=(PersonSearch::MAX_CHARS) autocomplete="off"; }
             @if !directory.plans.is_empty() { (choice("plan", &locale.t("membership-plan"), plans, &params.plan)) }
+            @if !directory.teams.is_empty() { (choice("team", &locale.t("team"), teams, &params.team)) }
             (choice("role", &locale.t("user-role"), options("role", ["member", "front_desk", "admin"]), &params.role))
             (choice("status", &locale.t("state"), options("account", ["active", "disabled", "erased"]), &params.status))
             @if !params.sort.is_empty() { input type="hidden" name="sort" value=(params.sort); }
@@ -267,7 +282,8 @@ fn table(
                     }
                     td { @if let Some(email) = &user.email { (email) } }
                     td.minor { @if let Some(phone) = &user.phone.0 { (phone) } }
-                    td { @if user.plan.0.is_some() { (super::plan_name(ctx, &super::plan_value(user), &directory.plans)) } }
+                    td { @if user.plan.0.is_some() { (super::plan_name(ctx, &super::plan_value(user), &directory.plans)) }
+                        @if user.team().is_some() { " " span.tag.user-text { (super::team_name(ctx, user.team(), &directory.teams)) } } }
                     td { (super::status(ctx, user, *needs_invitation)) }
                     td.minor { time datetime=(joined) { (joined) } }
                 }

@@ -1,6 +1,6 @@
-//! A member's page: bookings, plan and usage, assigned desks, details, the staff note and history.
+//! A member's page: bookings, plan, team, passes, assigned desks, details, the staff note and history.
 //!
-//! The front desk sees it without its forms and history, and with the bookings and desks of its own space only.
+//! The front desk sees it without its history and its forms but that for passes, and with the bookings and desks of its own space only.
 
 use axum::extract::Path;
 use maud::{Markup, html};
@@ -17,7 +17,7 @@ use mesto_service::{
     reports::audit::AuditQuery,
 };
 
-use super::{name, path, plan_name, plan_value, role_value};
+use super::{membership, name, path, role_value};
 use crate::{
     PageResult,
     admin::{
@@ -86,7 +86,8 @@ pub(super) async fn page_of(staff_ctx: &StaffContext, user: &str, sent: Sent<'_>
                 @if let Some(history) = history { (history) }
             }
             div {
-                (membership(ctx, member, can_change))
+                (membership::card(ctx, member, can_change))
+                @if user.status != UserStatus::Erased  { (membership::passes(ctx, member, sent)) }
                 @if can_change { (details_form(ctx, member, sent)) } @else { (details(ctx, user)) }
                 @if can_change && user.id != caller.user { (access(ctx, member, &spaces, &upcoming)) }
             }
@@ -165,44 +166,12 @@ async fn history(
 }
 
 /// A form that changes the account, if it still has this version.
-fn change_form(ctx: &PageContext, user: &User, fields: &Markup) -> Markup {
+pub(super) fn change_form(ctx: &PageContext, user: &User, fields: &Markup) -> Markup {
     html! {
         form.inline method="post" action=(path(user)) data-send {
             (ctx.hidden_fields())
             input type="hidden" name="version" value=(user.version);
             (fields)
-        }
-    }
-}
-
-fn membership(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
-    let (locale, user, allowance) = (&ctx.locale, &member.user, &member.allowance);
-    let plans = member
-        .plans
-        .iter()
-        .map(|plan| (plan.id.to_string(), plan.name.to_string()));
-    let plans = std::iter::once((String::new(), locale.t("membership-no-plan"))).chain(plans);
-    let length = |ms| locale.length(ms).into();
-    html! {
-        section.card #membership {
-            h2 { (locale.t("membership")) }
-            @if can_change && !member.plans.is_empty() {
-                (change_form(ctx, user, &html! {
-                    (choice("plan", &locale.t("membership-plan"), plans, &plan_value(user)))
-                    button { (locale.t("membership-set")) }
-                }))
-            } @else { p { strong { (plan_name(ctx, &plan_value(user), &member.plans)) } } }
-            dl.facts {
-                dt { (locale.t("person-this-month")) }
-                dd.who {
-                    @if let Some(left) = allowance.left_ms() { (locale.t_with("person-booked-and-left", &[("booked", length(allowance.booked_ms)), ("left", length(left))])) }
-                    @else { (locale.t_with("person-booked", &[("booked", length(allowance.booked_ms))])) }
-                }
-                @for assigned in &member.desks {
-                    dt { (locale.t("person-desk")) }
-                    dd.who { (assigned.desk.label) ", " (assigned.space.details.name) }
-                }
-            }
         }
     }
 }

@@ -4,11 +4,13 @@ pub(super) mod bulk;
 pub(super) mod changes;
 pub(super) mod directory;
 pub(super) mod member;
+pub(super) mod membership;
 
 use maud::{Markup, html};
 use mesto_booking::{
     accounts::account::{Role, User, UserStatus},
-    memberships::plan::MembershipPlan,
+    ids::TeamId,
+    memberships::{plan::MembershipPlan, team::Team},
     spaces::layout::Space,
 };
 use mesto_service::Failure;
@@ -69,6 +71,19 @@ fn plan_name(ctx: &PageContext, value: &str, plans: &[MembershipPlan]) -> String
     plan.map_or_else(
         || ctx.locale.t("membership-no-plan"),
         |plan| plan.name.to_string(),
+    )
+}
+
+/// A user's team in a form.
+fn team_value(user: &User) -> String {
+    user.team().map(|id| id.to_string()).unwrap_or_default()
+}
+
+fn team_name(ctx: &PageContext, id: Option<TeamId>, teams: &[Team]) -> String {
+    let team = teams.iter().find(|team| Some(team.id) == id);
+    team.map_or_else(
+        || ctx.locale.t("team-no-team"),
+        |team| team.name.to_string(),
     )
 }
 

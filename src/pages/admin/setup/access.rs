@@ -1,9 +1,17 @@
-//! The step of the setup guide that asks who may join, and what the front desk may see.
+//! The step of the setup guide that asks who may join, what those without a plan may book, and what the front desk may see.
 
 use axum::extract::RawQuery;
 use maud::html;
 use mesto_api::{accounts::wire::settings::SettingsBody, problem::Problem};
-use mesto_booking::settings::Registration;
+use mesto_booking::{
+    format::Added,
+    memberships::{
+        allowance::{Allowance, Kinds, Unit},
+        plan::PlanChange,
+    },
+    settings::Registration,
+};
+use mesto_service::{Failure, Write, memberships::plans::PlanRequest, text};
 
 use super::{Step, page, space_in};
 use crate::{
@@ -11,8 +19,8 @@ use crate::{
     admin::{
         context::AdminContext,
         form_problem,
-        inputs::{FormField, error_summary},
-        settings::{POLICIES, patch_of},
+        inputs::{FormField, choice, error_summary},
+        settings::{POLICIES, default_plans, patch_of},
     },
     shared::{
         calls::{read, write},
@@ -20,6 +28,9 @@ use crate::{
         layout::redirect,
     },
 };
+
+/// The choice of a default plan that includes nothing, and that this step creates.
+const PASSES_ONLY: &str = "passes-only";
 
 pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
     shown(&admin_ctx, &space_in(query.as_deref()), None).await
@@ -58,6 +69,15 @@ async fn shown(
         hint: Some(locale.t("setup-domains-hint")),
         required: false,
     };
+    let plans = read(|consistency| ctx.service().plans(admin, consistency))
+        .await?
+        .indexed
+        .value;
+    let plans = default_plans(ctx, &plans)
+        .chain([(PASSES_ONLY.to_owned(), locale.t("default-plan-passes"))]);
+    let default_plan = form.map_or(body.default_plan.clone().unwrap_or_default(), |it| {
+        it.text("default_plan")
+    });
     let main = html! {
         form.card.stack method="post" action="/admin/setup/access" data-send {
             (ctx.hidden_fields())
@@ -68,6 +88,8 @@ async fn shown(
             }
             p.hint { (locale.t("setup-access-hint")) }
             (domains.show(ctx, problem))
+            (choice("default_plan", &locale.t("default-plan"), plans, &default_plan))
+            p.hint { (locale.t("default-plan-hint")) }
             label.check { input type="checkbox" name="front_desk_sees_members" value="yes" checked[sees]; span { (locale.t("settings-front-desk")) } }
             button.main { (locale.t("save")) }
         }
@@ -93,6 +115,9 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
         change.verify_email =
             matches!(change.registration, Some(Registration::Domains(_))).then_some(true);
         change.front_desk_sees_members = Some(form.optional("front_desk_sees_members").is_some());
+        if form.text("default_plan") == PASSES_ONLY {
+            change.default_plan = Some(Some(plan_without_allowance(&admin_ctx).await?));
+        }
         let keyed = form.write();
         write(|| ctx.service().change_settings(admin, &keyed, change.clone()))
             .await
@@ -108,4 +133,36 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
             shown(&admin_ctx, &form.text("space"), Some((&form, &problem))).await
         }
     }
+}
+
+/// The id of the plan under which nothing can be booked without a pass or a team. It is created unless one has its name.
+async fn plan_without_allowance(admin_ctx: &AdminContext) -> Result<String, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let (service, name) = (ctx.service(), ctx.locale.t("default-plan-name"));
+    match read(|consistency| service.plan(admin, consistency, &name)).await {
+        Err(Failure::NotFound(_)) => {}
+        found => return Ok(found?.indexed.value.id.to_string()),
+    }
+    let nothing = Allowance {
+        unit: Unit::Days,
+        amount: Some(0),
+        kinds: Kinds::default(),
+        overage: false,
+    };
+    let change = PlanChange {
+        name: text::parse(&name).ok(),
+        allowances: Added(Some(vec![nothing])),
+        ..PlanChange::default()
+    };
+    let (request, unkeyed) = (
+        PlanRequest {
+            change,
+            ..PlanRequest::default()
+        },
+        Write::unkeyed(&ctx.context),
+    );
+    let saved = write(|| service.save_plan(admin, &unkeyed, None, &request, None))
+        .await
+        .0?;
+    Ok(saved.value.id.to_string())
 }

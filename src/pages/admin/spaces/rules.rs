@@ -24,6 +24,7 @@ use crate::{
 };
 
 pub(super) const RUNNING_SLOT: &str = "rules/book_running_slot";
+const CHARGE_NO_SHOWS: &str = "rules/charge_no_shows";
 /// How long before the start check-in opens, unless that is set.
 pub(super) const OPENS_MINUTES: u16 = 15;
 
@@ -249,6 +250,7 @@ pub(super) fn space_fields(
         )
     };
     let books_running = rules.book_running_slot.0 == Some(true);
+    let charges = rules.charge_no_shows.0.is_some();
     let zones = whole
         .halls
         .iter()
@@ -258,6 +260,8 @@ pub(super) fn space_fields(
             (meaning(locale, rules, slot_minutes))
             label.check { input type="checkbox" name=(RUNNING_SLOT) value="yes" checked[draft.ticked(RUNNING_SLOT, "yes", books_running)]; span { (locale.t("rule-book-running-slot")) } }
             (draft.shown(RUNNING_SLOT, books_running.then_some("yes")))
+            label.check { input type="checkbox" name=(CHARGE_NO_SHOWS) value="yes" checked[draft.ticked(CHARGE_NO_SHOWS, "yes", charges)]; span { (locale.t("rule-charge-no-shows")) } }
+            (draft.shown(CHARGE_NO_SHOWS, charges.then_some("yes")))
 
             div.columns { @for rule in &RULES { (field(rule)) } }
             @if zones.clone().next().is_some() {
@@ -297,6 +301,7 @@ pub(super) fn of_space(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
         buffer_minutes: limit("rules/buffer_minutes", 0..=MAX_BUFFER_MINUTES).unwrap_or_default(),
         cancel_notice_minutes,
         book_running_slot: Some(form.optional(RUNNING_SLOT).is_some()),
+        charge_no_shows: Some(form.optional(CHARGE_NO_SHOWS).is_some()),
         check_in: limit(RELEASE, 1..=MAX_CHECK_IN_MINUTES).map(|release_minutes_after| {
             CheckInBody {
                 opens_minutes_before: opens.unwrap_or(OPENS_MINUTES),

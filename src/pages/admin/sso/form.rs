@@ -104,7 +104,9 @@ pub(super) async fn fields(
     let errors = problem.into_iter().flat_map(Problem::errors);
     let cause = html! { @for error in errors.filter(|it| it.code == "discovery_failed") { p lang="en" { code { (error.detail) } } } };
     let is_open = problem.is_some()
-        || settings.is_some_and(|it| it.role_claim.is_some() || it.plan_claim.is_some());
+        || settings.is_some_and(|it| {
+            it.role_claim.is_some() || it.plan_claim.is_some() || it.team_claim.0.is_some()
+        });
     Ok(html! {
         (ctx.hidden_fields())
         @if let Some(provider) = provider { (draft.version("version", provider.version)) }
@@ -138,6 +140,7 @@ pub(super) async fn fields(
                 (line("scopes", "sso-scopes", "sso-scopes-hint", Some(scopes)))
                 (line("role_claim", "sso-role-claim", "sso-role-claim-hint", settings.and_then(|it| it.role_claim.clone())))
                 (mappings(ctx, ("role", "user-role"), roles, &role_options))
+                (line("team_claim", "sso-team-claim", "sso-team-claim-hint", settings.and_then(|it| it.team_claim.0.clone())))
                 (line("plan_claim", "sso-plan-claim", "sso-plan-claim-hint", settings.and_then(|it| it.plan_claim.clone())))
                 (mappings(ctx, ("plan", "membership-plan"), plans, &plan_options))
             }
@@ -255,6 +258,10 @@ pub(super) fn parse(form: &Form) -> Result<ProviderRequest, Failure> {
         role_claim: Some(form.optional("role_claim")),
         roles: Some(roles.collect()),
         plan_claim: Some(form.optional("plan_claim")),
+        team_claim: form
+            .all("team_claim")
+            .first()
+            .map(|_| form.optional("team_claim")),
         plans: Some(plans.collect()),
         session_hours,
         tokens_lapse: Some(form.optional("tokens_lapse").is_some()),

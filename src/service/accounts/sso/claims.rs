@@ -1,11 +1,13 @@
-//! Reading a provider's claims: the name, and the mappings to a role and a plan.
+//! Reading a provider's claims: the name, and the mappings to a role, a plan and a team.
 
 use mesto_booking::{
     accounts::{
         account::Role,
         sso::{Assertion, Provider, ProviderSettings},
     },
-    ids::UserId,
+    format::Added,
+    ids::{TeamId, UserId},
+    memberships::team::Team,
 };
 use serde_json::Value;
 
@@ -13,6 +15,8 @@ use crate::text;
 
 /// The value of a mapping that matches everybody.
 const ANY: &str = "*";
+/// The most values of a claim that are compared with the names of teams.
+const TEAM_VALUES_MAX: usize = 200;
 
 /// The claims of a verified ID token, and those of the userinfo endpoint if it was asked.
 pub(super) struct Claims {
@@ -24,7 +28,11 @@ pub(super) struct Claims {
 impl Claims {
     /// Returns a claim that affects a decision and must be fetched from the userinfo endpoint.
     pub(super) fn lacking<'a>(&self, settings: &'a ProviderSettings) -> Option<&'a str> {
-        let mut mapped = settings.role_claim.iter().chain(&settings.plan_claim);
+        let mut mapped = settings
+            .role_claim
+            .iter()
+            .chain(&settings.plan_claim)
+            .chain(&settings.team_claim.0);
         let mapped = mapped.find(|path| self.claim(path).is_none() && !self.is_withheld(path));
         self.lacks_for_address(settings.trusts_unverified_emails())
             .or(mapped.map(String::as_str))
@@ -67,6 +75,7 @@ impl Claims {
             name: name.and_then(|name| text::parse(name).ok()),
             role,
             plan,
+            team: Added(None),
             signed_in_as,
             subject: self.subject.clone(),
         }
@@ -91,13 +100,41 @@ impl Claims {
         lookup(&self.id_token, path).or_else(|| lookup(&self.userinfo, path))
     }
 
-    fn mapped<T: Copy>(&self, path: &str, mappings: &[(String, T)]) -> Option<T> {
+    /// The team that the claim names, as a change of the user's team. The user's own wins among several. A value that names no team takes
+    /// the user out of theirs, and a claim that is missing changes nothing.
+    pub(super) fn team(
+        &self,
+        path: &str,
+        teams: &[Team],
+        own: Option<TeamId>,
+    ) -> Option<Option<TeamId>> {
+        self.claim(path)?;
+        let teams = || teams.iter().map(|team| (team.name.as_str(), team.id));
+        // Keycloak writes a group as a path.
+        let named = |value: &String| text::named(value.trim_start_matches('/'), teams());
+        let named = Vec::from_iter(
+            self.texts(path)
+                .iter()
+                .take(TEAM_VALUES_MAX)
+                .flat_map(named),
+        );
+        Some(
+            own.filter(|own| named.contains(own))
+                .or(named.first().copied()),
+        )
+    }
+
+    fn texts(&self, path: &str) -> Vec<String> {
         let values = match self.claim(path) {
             Some(Value::Array(values)) => values.as_slice(),
             Some(value) => std::slice::from_ref(value),
             None => &[],
         };
-        let texts: Vec<String> = values.iter().flat_map(texts_of).collect();
+        values.iter().flat_map(texts_of).collect()
+    }
+
+    fn mapped<T: Copy>(&self, path: &str, mappings: &[(String, T)]) -> Option<T> {
+        let texts = self.texts(path);
         let found = mappings
             .iter()
             .find(|(value, _)| value == ANY || texts.contains(value));

@@ -36,6 +36,7 @@ pub struct ProviderRequest {
     pub role_claim: Option<Option<String>>,
     pub roles: Option<Vec<(String, RequestedRole)>>,
     pub plan_claim: Option<Option<String>>,
+    pub team_claim: Option<Option<String>>,
     /// Plans by id or name.
     pub plans: Option<Vec<(String, Option<String>)>>,
     pub session_hours: Option<u16>,
@@ -200,7 +201,7 @@ impl Service {
         let mut plans = Vec::new();
         for (at, (value, name)) in wanted.iter().enumerate() {
             let plan = match name {
-                Some(name) => self.plan_for_user(admin, name).await.map(Some),
+                Some(name) => self.plan_for_user(admin, "/plan", name).await.map(Some),
                 None => Ok(None),
             };
             plans.push((
@@ -300,6 +301,7 @@ fn merge(
             role_claim: None,
             roles: Vec::new(),
             plan_claim: None,
+            team_claim: Added(None),
             plans: Vec::new(),
             trust_unverified_emails: Added(None),
             session_hours: Added(None),
@@ -326,6 +328,7 @@ fn merge(
         domains: request.domains.unwrap_or(old.domains),
         role_claim: request.role_claim.unwrap_or(old.role_claim),
         plan_claim: request.plan_claim.unwrap_or(old.plan_claim),
+        team_claim: request.team_claim.map_or(old.team_claim, Added),
         trust_unverified_emails: Added(trusts.then_some(true)),
         session_hours: Added((hours != DEFAULT_SESSION_HOURS).then_some(hours)),
         tokens_lapse: Added(tokens_lapse.then_some(true)),

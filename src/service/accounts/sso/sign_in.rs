@@ -225,6 +225,14 @@ impl Service {
             let address = claims.address(&settings.issuer, settings.trusts_unverified_emails());
             address.map_err(Stopped::NoAddress)?;
         }
+        if let Some(path) = &settings.team_claim.0 {
+            let own = match &account {
+                Ok(SsoAccount::Linked(user) | SsoAccount::SameAddress { user, .. }) => user.team(),
+                _ => None,
+            };
+            let teams = self.read_local(|view| query::teams(view.store))?.value;
+            assertion.team.0 = claims.team(path, &teams, own);
+        }
         if !matches!(account, Ok(SsoAccount::New { .. })) {
             claims.keep_withheld(settings, &mut assertion);
         }

@@ -65,8 +65,8 @@ impl Kind {
         use Field::*;
         match self {
             Self::Members => &[
-                Email, Name, FirstName, LastName, Role, Plan, Phone, Status, Active, Inactive,
-                Space,
+                Email, Name, FirstName, LastName, Role, Plan, Team, Phone, Status, Active,
+                Inactive, Space,
             ],
             Self::Desks => &[
                 Hall, Label, Zone, Kind, Capacity, Features, X, Y, Status, Active, Inactive, Space,
@@ -90,6 +90,7 @@ pub enum Field {
     Role,
     Plan,
     Phone,
+    Team,
     Hall,
     Label,
     Zone,
@@ -137,6 +138,7 @@ impl Field {
             Self::Role => "role",
             Self::Plan => "plan",
             Self::Phone => "phone",
+            Self::Team => "team",
             Self::Hall => "hall",
             Self::Label => "label",
             Self::Zone => "zone",
@@ -258,6 +260,7 @@ pub struct MemberRow {
     pub role: Option<RoleKind>,
     pub plan: Option<String>,
     pub phone: Option<String>,
+    pub team: Option<String>,
     /// Whether the file gives the member a status other than active.
     pub is_inactive: bool,
     /// The slug of the space of a front desk.

@@ -237,6 +237,7 @@ impl Values<'_> {
         }
         Ok(MemberRow {
             phone,
+            team: self.text(Field::Team),
             is_inactive: self.is_active()? == Some(false),
             email: self.required(Field::Email)?,
             name: self.name(),

@@ -39,6 +39,10 @@ fn names(kind: Kind, field: Field) -> (&'static str, &'static str) {
             "plan membershipplan тариф тарифныйплан tarif formule",
             "membership план абонемент mitgliedschaft membresia tarifa abonnement forfait",
         ),
+        Field::Team => (
+            "team teamname команда equipo equipe",
+            "company companyname компания firma unternehmen empresa entreprise societe",
+        ),
         Field::Phone => (
             "phone phonenumber telephone telephonenumber телефон номертелефона telefon telefonnummer telefono",
             "mobile mobilephone mobilenumber cell cellphone tel мобильный handy mobil movil portable",

@@ -54,6 +54,8 @@ pub enum Setting {
     Rules,
     /// The rule `book_running_slot`, which older clients do not know.
     RunningSlot,
+    /// The rule `charge_no_shows`, likewise.
+    ChargeNoShows,
     /// Whether it takes bookings at all.
     Open,
     Visibility,
@@ -99,6 +101,9 @@ impl SpacePlan {
                 Setting::Rules => details.rules = present.rules,
                 Setting::RunningSlot => {
                     details.rules.book_running_slot = present.rules.book_running_slot;
+                }
+                Setting::ChargeNoShows => {
+                    details.rules.charge_no_shows = present.rules.charge_no_shows
                 }
                 Setting::Open => details.open = present.open,
                 Setting::Visibility => details.visibility = present.visibility,

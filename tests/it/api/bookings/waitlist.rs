@@ -297,6 +297,7 @@ async fn propose(app: &Fixture, command: Command) {
     let revision = space_of(app).schedule_revision;
     let key = [u8::try_from(revision).expect("few revisions"); 16];
     let envelope = Envelope {
+        month: Default::default(),
         dedup: DedupKey::Node(key),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Operator,

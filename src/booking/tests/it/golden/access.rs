@@ -54,6 +54,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
                 language: Some(Language::Russian),
                 expected_version: Some(0),
                 refuse_common_passwords: Default::default(),
+                default_plan: Default::default(),
             },
         ),
         named("create_invite", operator, invite(hash(11), None)),

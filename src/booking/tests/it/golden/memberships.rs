@@ -25,6 +25,9 @@ fn memberships_keep_their_bytes() {
         hours_per_month: Some(40),
         members: 5,
         version: 6,
+        allowances: Default::default(),
+        charges_guests: Default::default(),
+        future_members: Default::default(),
     };
     let change = PlanChange {
         name: Some(plan.name.clone()),

@@ -486,6 +486,7 @@ pub(crate) fn envelopes() -> Vec<(&'static str, Envelope)> {
         (
             name,
             Envelope {
+                month: Default::default(),
                 dedup,
                 fingerprint: Fingerprint::of(&[name.as_bytes()]),
                 actor,

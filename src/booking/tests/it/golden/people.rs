@@ -32,6 +32,7 @@ fn people_keep_their_bytes() {
         note: Some("n".parse().ok()),
         cancel_bookings: true,
         revoke_access: true,
+        membership: Default::default(),
     };
     let change = Command::ChangeUser {
         user,
@@ -55,6 +56,8 @@ fn people_keep_their_bytes() {
         privacy: Added(None),
         phone: Added("1".parse().ok()),
         note: Added("n".parse().ok()),
+        next_plan: Default::default(),
+        team: Default::default(),
     };
     golden.pin("user_with_details", account);
     let row = MemberRow {
@@ -63,6 +66,7 @@ fn people_keep_their_bytes() {
         role: None,
         plan: None,
         phone: Added("1".parse().ok()),
+        team: Default::default(),
     };
     golden.pin("member_row_with_phone", row);
     let hash = TokenHash::new([3; 32]);

@@ -28,6 +28,7 @@ pub(crate) fn settings() -> ProviderSettings {
         trust_unverified_emails: Added(None),
         session_hours: Added(None),
         tokens_lapse: Added(None),
+        team_claim: Default::default(),
     }
 }
 
@@ -71,6 +72,7 @@ fn single_sign_on_keeps_its_bytes() {
         role: Some(Role::Admin),
         plan: Some(None),
         signed_in_as: Some(user),
+        team: Default::default(),
     };
     let sign_in = ProviderSignIn {
         assertion,

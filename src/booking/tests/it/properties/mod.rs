@@ -170,6 +170,7 @@ impl Pair {
         key[..8].copy_from_slice(&self.world.index.to_be_bytes());
         let fingerprint = Fingerprint::from_bytes(key);
         Envelope {
+            month: Default::default(),
             dedup: DedupKey::Client(key),
             fingerprint,
             actor,

@@ -170,6 +170,7 @@ fn some_rules() -> impl Strategy<Value = Rules> {
                     opens_minutes_before,
                     release_minutes_after,
                 }),
+                charge_no_shows: Default::default(),
             },
         )
 }

@@ -301,6 +301,7 @@ fn imports() -> World {
         name: name.parse().ok(),
         role: Some(Role::Member),
         plan: None,
+        team: Default::default(),
     });
     for invite in [false, true, true] {
         let rows = rows.to_vec();
@@ -412,6 +413,7 @@ fn single_sign_on() -> World {
                 role: Some(Role::Admin),
                 plan: None,
                 signed_in_as: None,
+                team: Default::default(),
             },
             other_admin: None,
             refresh_token_hash: TokenHash::new([number; 32]),

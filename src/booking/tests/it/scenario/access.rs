@@ -321,6 +321,7 @@ fn settings(line: &Line<'_>) -> AccessCommand {
             .map(|tag| tag.parse().expect("a language tag")),
         expected_version: line.small("version"),
         refuse_common_passwords: Default::default(),
+        default_plan: Default::default(),
     }
 }
 

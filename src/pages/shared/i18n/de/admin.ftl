@@ -511,7 +511,6 @@ membership-delete = Tarif löschen
 membership-members = Mitglieder: { $count }
 membership-hours-hint = Leer bedeutet kein Limit.
 membership-lists-hint = Ein Platz muss zu jeder Liste passen, in der etwas ausgewählt ist. Ohne Auswahl ist alles erlaubt.
-membership-change-hint = Bestehende Buchungen bleiben erhalten.
 membership-removed = (entfernt)
 assignments = Feste Plätze
 assignment-new = Platz zuweisen

@@ -512,7 +512,6 @@ membership-delete = Delete plan
 membership-members = Members: { $count }
 membership-hours-hint = Leave blank for no limit.
 membership-lists-hint = A desk must match every list in which something is selected. Select nothing to allow everything.
-membership-change-hint = Existing bookings are kept.
 membership-removed = (removed)
 assignments = Assigned desks
 assignment-new = Assign desk

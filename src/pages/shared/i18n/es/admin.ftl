@@ -511,7 +511,6 @@ membership-delete = Eliminar plan
 membership-members = Miembros: { $count }
 membership-hours-hint = Déjelo en blanco para no poner límite.
 membership-lists-hint = Un puesto debe cumplir todas las listas en las que haya algo seleccionado. No seleccione nada para permitirlo todo.
-membership-change-hint = Las reservas existentes se conservan.
 membership-removed = (quitado)
 assignments = Puestos asignados
 assignment-new = Asignar puesto

@@ -511,7 +511,6 @@ membership-delete = Supprimer la formule
 membership-members = Membres : { $count }
 membership-hours-hint = Laissez vide pour ne pas fixer de limite.
 membership-lists-hint = Un poste doit correspondre à chaque liste où quelque chose est sélectionné. Ne sélectionnez rien pour tout autoriser.
-membership-change-hint = Les réservations existantes sont conservées.
 membership-removed = (retiré)
 assignments = Postes attribués
 assignment-new = Attribuer un poste

@@ -525,7 +525,6 @@ membership-delete = Удалить тариф
 membership-members = Участников: { $count }
 membership-hours-hint = Оставьте пустым, если ограничения нет.
 membership-lists-hint = Место должно подходить под каждый список, в котором что-то выбрано. Если не выбрано ничего, доступно всё.
-membership-change-hint = Существующие брони сохранятся.
 membership-removed = (удалено)
 assignments = Закреплённые столы
 assignment-new = Закрепить стол

@@ -1,0 +1,213 @@
+//! Allowances and their balances, as plans, teams and passes share them.
+
+use mesto_booking::{
+    memberships::{
+        allowance::{Allowance, Kinds, MAX_AMOUNT, Unit},
+        balance::{Balance, Use},
+        charges::{Cover, Source},
+    },
+    spaces::desk_kind::DeskKind,
+};
+use mesto_service::memberships::statement::Overage;
+use serde::{Deserialize, Serialize};
+use serde_json::Number;
+use utoipa::ToSchema;
+
+use crate::wire::Fields;
+
+/// The unit of an allowance. A day is a local date with any booking of the allowance's kinds.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum UnitBody {
+    /// Hours.
+    Hours,
+    /// Days.
+    Days,
+}
+
+/// An amount of hours or days.
+#[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AllowanceTermsBody {
+    /// The unit of `amount`.
+    pub unit: UnitBody,
+    /// A whole number; `null` is unlimited.
+    #[serde(deserialize_with = "Option::deserialize")]
+    #[schema(required = true, minimum = 0, maximum = 999_999)]
+    pub amount: Option<i64>,
+    /// Any of `desk`, `room` and `parking`; all if empty or left out.
+    #[serde(default)]
+    #[schema(max_items = 3)]
+    pub kinds: Option<Vec<String>>,
+    /// Whether more may be booked, and is then counted as overage; `false` if left out.
+    #[serde(default)]
+    pub overage: Option<bool>,
+}
+
+/// One allowance in one month. Hours have up to two decimals.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct BalanceBody {
+    /// `plan`, `team` or `pass`.
+    #[schema(example = "plan")]
+    pub source: String,
+    /// The id of the pass; absent for another source.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pass: Option<String>,
+    /// The unit of the numbers.
+    pub unit: UnitBody,
+    /// Its kinds of desks; all if empty.
+    pub kinds: Vec<String>,
+    /// `null` is unlimited.
+    pub amount: Option<u32>,
+    /// By the whole team for a team, and in all months for a pass. It does not include overage.
+    #[schema(value_type = f64)]
+    pub used: Number,
+    /// `null` is unlimited.
+    #[schema(value_type = Option<f64>)]
+    pub left: Option<Number>,
+    /// Whether more than `amount` may be booked.
+    pub overage: bool,
+    /// How much is booked beyond `amount` in the month.
+    #[schema(value_type = f64)]
+    pub overage_used: Number,
+    /// The last date of a pass; absent without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub expires_on: Option<String>,
+}
+
+/// The share of one allowance that bookings would take.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct UseBody {
+    /// The local month.
+    #[schema(example = "2026-03")]
+    pub month: String,
+    /// In the unit of the allowance.
+    #[schema(value_type = f64)]
+    pub quantity: Number,
+    /// Whether that quantity would be overage.
+    pub is_overage: bool,
+    /// The allowance as it would be afterwards.
+    pub allowance: BalanceBody,
+}
+
+/// Overage, upcoming bookings included.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct OverageBody {
+    /// Of allowances in hours, with up to two decimals.
+    #[schema(value_type = f64)]
+    pub hours: Number,
+    /// Of allowances in days.
+    pub days: u64,
+}
+
+/// Minutes or days as a number of the unit. A whole number has no fraction.
+pub(crate) fn quantity(unit: Unit, quantity: impl Into<u64>) -> Number {
+    let scale = u64::from(unit.scale());
+    let hundredths = (quantity.into() * 100 + scale / 2) / scale;
+    let fraction = u32::try_from(hundredths).ok().filter(|it| it % 100 != 0);
+    let fraction = fraction.and_then(|it| Number::from_f64(f64::from(it) / 100.0));
+    fraction.unwrap_or_else(|| (hundredths / 100).into())
+}
+
+pub(super) fn kind_names(kinds: Kinds) -> Vec<String> {
+    kinds.listed().map(|it| it.name().to_owned()).collect()
+}
+
+impl From<Unit> for UnitBody {
+    fn from(unit: Unit) -> Self {
+        match unit {
+            Unit::Hours => Self::Hours,
+            Unit::Days => Self::Days,
+        }
+    }
+}
+
+impl AllowanceTermsBody {
+    /// `at` is its JSON pointer.
+    pub(super) fn parse(&self, fields: &mut Fields, at: &str) -> Allowance {
+        let amount = self.amount.map(|it| u32::try_from(it).unwrap_or(u32::MAX));
+        if amount > Some(MAX_AMOUNT) {
+            let why = format!("it is 0 to {MAX_AMOUNT}, or null for no limit");
+            fields.refuse(&format!("{at}/amount"), "out_of_range", why);
+        }
+        let kinds = self.kinds.iter().flatten().enumerate();
+        let kinds = kinds.filter_map(|(number, kind)| {
+            fields.parse::<DeskKind>(&format!("{at}/kinds/{number}"), kind)
+        });
+        Allowance {
+            unit: match self.unit {
+                UnitBody::Hours => Unit::Hours,
+                UnitBody::Days => Unit::Days,
+            },
+            amount,
+            kinds: kinds.collect(),
+            overage: self.overage == Some(true),
+        }
+    }
+
+    /// Parses the field `allowances` of a plan or a team.
+    pub(super) fn parse_all(all: &[Self], fields: &mut Fields) -> Vec<Allowance> {
+        let bounded = all.iter().take(DeskKind::ALL.len() + 1).enumerate();
+        bounded
+            .map(|(number, it)| it.parse(fields, &format!("/allowances/{number}")))
+            .collect()
+    }
+
+    #[must_use]
+    pub fn show(allowance: &Allowance) -> Self {
+        Self {
+            unit: allowance.unit.into(),
+            amount: allowance.amount.map(i64::from),
+            kinds: Some(kind_names(allowance.kinds)),
+            overage: Some(allowance.overage),
+        }
+    }
+}
+
+impl BalanceBody {
+    #[must_use]
+    pub fn show(balance: &Balance) -> Self {
+        let Allowance {
+            unit,
+            amount,
+            kinds,
+            overage,
+        } = balance.allowance;
+        Self {
+            source: balance.source.name().to_owned(),
+            pass: match balance.source {
+                Source::Pass(id) => Some(id.to_string()),
+                Source::Plan | Source::Team(_) => None,
+            },
+            unit: unit.into(),
+            kinds: kind_names(kinds),
+            amount,
+            used: quantity(unit, balance.used),
+            left: balance.left().map(|left| quantity(unit, left)),
+            overage,
+            overage_used: quantity(unit, balance.overage),
+            expires_on: balance.expires_on.map(|it| it.to_string()),
+        }
+    }
+}
+
+impl UseBody {
+    #[must_use]
+    pub fn show(used: &Use) -> Self {
+        Self {
+            month: used.month.to_string(),
+            quantity: quantity(used.after.allowance.unit, used.quantity),
+            is_overage: used.cover != Cover::Included,
+            allowance: BalanceBody::show(&used.after),
+        }
+    }
+}
+
+impl From<Overage> for OverageBody {
+    fn from(overage: Overage) -> Self {
+        Self {
+            hours: quantity(Unit::Hours, overage.minutes),
+            days: overage.days,
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! Request and response bodies of passes.
+
+use mesto_booking::{
+    memberships::{allowance::Allowance, pass::Pass},
+    spaces::calendar::LocalDate,
+};
+use mesto_service::Failure;
+use serde::{Deserialize, Serialize};
+use serde_json::Number;
+use utoipa::ToSchema;
+
+use super::allowance::{AllowanceTermsBody, UnitBody, kind_names, quantity};
+use crate::wire::{Fields, show_utc};
+
+/// A pass to give.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewPass {
+    /// The unit of `amount`.
+    pub unit: UnitBody,
+    /// A whole number; `null` is unlimited.
+    #[serde(deserialize_with = "Option::deserialize")]
+    #[schema(required = true, minimum = 1, maximum = 999_999)]
+    pub amount: Option<i64>,
+    /// Any of `desk`, `room` and `parking`; all if empty or left out.
+    #[serde(default)]
+    #[schema(max_items = 3)]
+    pub kinds: Option<Vec<String>>,
+    /// Whether more may be booked until it expires, and is then counted as overage; `false` if left out.
+    #[serde(default)]
+    pub overage: Option<bool>,
+    /// The last local date that it covers; it does not expire if left out.
+    #[serde(default)]
+    #[schema(format = Date)]
+    pub expires_on: Option<String>,
+}
+
+/// A pass. Hours have up to two decimals.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct PassBody {
+    /// Its id.
+    #[schema(example = "pas_0000000002000")]
+    pub id: String,
+    /// The id of its user.
+    pub user: String,
+    /// The unit of the numbers.
+    pub unit: UnitBody,
+    /// `null` is unlimited.
+    pub amount: Option<u32>,
+    /// Its kinds of desks; all if empty.
+    pub kinds: Vec<String>,
+    /// Whether more than `amount` may be booked.
+    pub overage: bool,
+    /// The last local date that it covers.
+    pub expires_on: Option<String>,
+    /// How much bookings have spent, upcoming ones included.
+    #[schema(value_type = f64)]
+    pub used: Number,
+    /// `null` is unlimited.
+    #[schema(value_type = Option<f64>)]
+    pub left: Option<Number>,
+    /// When it was given.
+    pub created_at: String,
+}
+
+impl NewPass {
+    pub fn parse(self) -> Result<(Allowance, Option<LocalDate>), Failure> {
+        let Self {
+            unit,
+            amount,
+            kinds,
+            overage,
+            expires_on,
+        } = self;
+        let mut fields = Fields::new();
+        let allowance = AllowanceTermsBody {
+            unit,
+            amount,
+            kinds,
+            overage,
+        }
+        .parse(&mut fields, "");
+        let expires_on = expires_on.and_then(|it| fields.parse("/expires_on", it.trim()));
+        fields.finish(Some((allowance, expires_on)))
+    }
+}
+
+impl PassBody {
+    #[must_use]
+    pub fn show(pass: &Pass) -> Self {
+        let Allowance {
+            unit,
+            amount,
+            kinds,
+            overage,
+        } = pass.allowance;
+        Self {
+            id: pass.id.to_string(),
+            user: pass.user.to_string(),
+            unit: unit.into(),
+            amount,
+            kinds: kind_names(kinds),
+            overage,
+            expires_on: pass.expires_on.map(|it| it.to_string()),
+            used: quantity(unit, pass.used),
+            left: pass.left().map(|left| quantity(unit, left)),
+            created_at: show_utc(pass.created_at),
+        }
+    }
+}

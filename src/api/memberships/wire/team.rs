@@ -1,0 +1,268 @@
+//! Request and response bodies of teams, and of the invitations to them.
+
+use mesto_booking::{
+    memberships::team::{MAX_TEAM_ZONES, Team, TeamChange, TeamInvitation},
+    text::Name,
+};
+use mesto_service::{
+    Failure,
+    memberships::{
+        my_team::{MyTeam, TeamMember},
+        statement::Overage,
+        teams::TeamRequest,
+    },
+};
+use serde::{Deserialize, Serialize};
+use serde_json::Number;
+use utoipa::ToSchema;
+
+use super::{
+    allowance::{AllowanceTermsBody, BalanceBody, OverageBody, UnitBody, kind_names, quantity},
+    usage::{DaysByKindBody, MinutesByKindBody},
+};
+use crate::{
+    spaces::wire::given,
+    wire::{Fields, show_utc},
+};
+
+/// A team to create.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewTeam {
+    /// Unique among teams; letter case does not count.
+    #[schema(min_length = 1, max_length = 60, example = "Acme")]
+    pub name: String,
+    /// Shared by its members each month; at most one for each kind.
+    #[serde(default)]
+    #[schema(max_items = 3)]
+    pub allowances: Option<Vec<AllowanceTermsBody>>,
+    /// The zones that are kept for it, by id, name or kind. Only the teams that list a zone can book it.
+    #[serde(default)]
+    #[schema(max_items = 50)]
+    pub zones: Option<Vec<String>>,
+}
+
+/// Changes to a team. A field that is left out stays as it is.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct TeamPatch {
+    /// Unique among teams; letter case does not count.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 60)]
+    pub name: Option<String>,
+    /// Replaces its allowances, from the start of the current month; none if empty or `null`.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<Vec<AllowanceTermsBody>>, max_items = 3)]
+    pub allowances: Option<Option<Vec<AllowanceTermsBody>>>,
+    /// Replaces the zones that are kept for it; none if empty or `null`.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<Vec<String>>, max_items = 50)]
+    pub zones: Option<Option<Vec<String>>>,
+}
+
+/// A team.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct TeamBody {
+    /// Its id.
+    #[schema(example = "tem_0000000002000")]
+    pub id: String,
+    /// Its name.
+    pub name: String,
+    /// Shared by its members each month.
+    pub allowances: Vec<AllowanceTermsBody>,
+    /// The ids of the zones that are kept for it.
+    pub zones: Vec<String>,
+    /// How many users are in it.
+    pub members: u32,
+    /// Counts its changes; also the `ETag`.
+    pub version: u32,
+}
+
+/// The caller's team in one month.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct MyTeamBody {
+    /// The team's id.
+    pub id: String,
+    /// The team's name.
+    pub name: String,
+    /// Whether the caller manages it.
+    pub manages_team: bool,
+    /// The local month.
+    #[schema(example = "2026-03")]
+    pub month: String,
+    /// Its allowances, with the use of the whole team.
+    pub allowances: Vec<BalanceBody>,
+    /// Its members; empty unless the caller manages it.
+    pub members: Vec<TeamMemberBody>,
+    /// Its open invitations; empty unless the caller manages it.
+    pub invitations: Vec<TeamInvitationBody>,
+}
+
+/// A member of a team, with their use in one month.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct TeamMemberBody {
+    /// The user's id.
+    pub user: String,
+    /// The email address.
+    pub email: Option<String>,
+    /// The display name.
+    pub name: Option<String>,
+    /// Whether the member manages the team.
+    pub manages_team: bool,
+    /// The member's own bookings since joining, upcoming ones included.
+    pub minutes: MinutesByKindBody,
+    /// The dates of those bookings.
+    pub days: DaysByKindBody,
+    /// The member's share of each of the team's allowances.
+    pub charged: Vec<ShareBody>,
+    /// The member's share of the team's overage.
+    pub overage: OverageBody,
+}
+
+/// A member's share of a team's allowance.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ShareBody {
+    /// The unit of `used`.
+    pub unit: UnitBody,
+    /// The allowance's kinds of desks; all if empty.
+    pub kinds: Vec<String>,
+    /// Without overage.
+    #[schema(value_type = f64)]
+    pub used: Number,
+}
+
+/// An invitation to a team to be made.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NewTeamInvitation {
+    /// The address to invite.
+    #[schema(example = "member@example.com", max_length = 254)]
+    pub email: String,
+}
+
+/// An invitation to a team.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct TeamInvitationBody {
+    /// Its id.
+    #[schema(example = "tin_0000000002000")]
+    pub id: String,
+    /// The team's id.
+    pub team: String,
+    /// The team's name, in the list of the caller's invitations; absent elsewhere.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub team_name: Option<String>,
+    /// The invited address.
+    pub email: String,
+    /// Until when it can be accepted.
+    pub expires_at: String,
+}
+
+impl From<NewTeam> for TeamPatch {
+    fn from(new: NewTeam) -> Self {
+        Self {
+            name: Some(new.name),
+            allowances: Some(new.allowances),
+            zones: Some(new.zones),
+        }
+    }
+}
+
+impl TeamPatch {
+    pub fn parse(self) -> Result<TeamRequest, Failure> {
+        let mut fields = Fields::new();
+        if self.name.is_none() && self.allowances.is_none() && self.zones.is_none() {
+            fields.refuse("", "empty", "name something to change");
+        }
+        let zones = self.zones.map(Option::unwrap_or_default);
+        if zones.as_ref().is_some_and(|it| it.len() > MAX_TEAM_ZONES) {
+            fields.refuse(
+                "/zones",
+                "out_of_range",
+                format!("list at most {MAX_TEAM_ZONES}"),
+            );
+        }
+        let allowances = self.allowances.map(Option::unwrap_or_default);
+        let change = TeamChange {
+            name: self.name.and_then(|name| fields.text("/name", &name)),
+            allowances: allowances.map(|all| AllowanceTermsBody::parse_all(&all, &mut fields)),
+            zones: None,
+        };
+        fields.finish(Some(TeamRequest { change, zones }))
+    }
+}
+
+impl TeamBody {
+    #[must_use]
+    pub fn show(team: &Team) -> Self {
+        Self {
+            id: team.id.to_string(),
+            name: team.name.to_string(),
+            allowances: team
+                .allowances
+                .iter()
+                .map(AllowanceTermsBody::show)
+                .collect(),
+            zones: team.zones.iter().map(ToString::to_string).collect(),
+            members: team.members,
+            version: team.version,
+        }
+    }
+}
+
+impl MyTeamBody {
+    #[must_use]
+    pub fn show(mine: &MyTeam) -> Self {
+        Self {
+            id: mine.team.id.to_string(),
+            name: mine.team.name.to_string(),
+            manages_team: mine.is_manager,
+            month: mine.month.to_string(),
+            allowances: mine.balances.iter().map(BalanceBody::show).collect(),
+            members: mine.members.iter().map(TeamMemberBody::show).collect(),
+            invitations: mine
+                .invitations
+                .iter()
+                .map(|it| TeamInvitationBody::show(it, None))
+                .collect(),
+        }
+    }
+}
+
+impl TeamMemberBody {
+    fn show(
+        TeamMember {
+            user,
+            used,
+            charged,
+        }: &TeamMember,
+    ) -> Self {
+        let shares = charged.iter().map(|line| ShareBody {
+            unit: line.key.unit.into(),
+            kinds: kind_names(line.key.kinds),
+            used: quantity(line.key.unit, line.used),
+        });
+        Self {
+            user: user.id.to_string(),
+            email: user.email.as_ref().map(ToString::to_string),
+            name: user.display_name.as_ref().map(ToString::to_string),
+            manages_team: user.team.0.is_some_and(|it| it.is_manager),
+            minutes: MinutesByKindBody::show(|kind| used.booked_minutes(kind, false)),
+            days: DaysByKindBody::show(used),
+            charged: shares.collect(),
+            overage: Overage::of(charged).into(),
+        }
+    }
+}
+
+impl TeamInvitationBody {
+    #[must_use]
+    pub fn show(invitation: &TeamInvitation, team: Option<&Name>) -> Self {
+        Self {
+            id: invitation.id.to_string(),
+            team: invitation.team.to_string(),
+            team_name: team.map(ToString::to_string),
+            email: invitation.email.to_string(),
+            expires_at: show_utc(invitation.expires_at),
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! Giving and removing passes.
+
+use crate::{
+    accounts::{account::UserStatus, identity::Identity},
+    apply::{Entry, full},
+    authorization::Authority,
+    ids::{PassId, UserId},
+    instant::DAY_MS,
+    keys,
+    memberships::{
+        allowance::{self, Allowance},
+        pass::{MAX_PASSES, Pass},
+    },
+    reply::{Invalid, Kind, Outcome, Refusal},
+    spaces::calendar::LocalDate,
+};
+
+impl Entry<'_> {
+    fn require_pass_giver(&self) -> Result<(), Refusal> {
+        let sees_members = keys::SETTINGS
+            .get_or_default(self.store)
+            .front_desk_sees_members;
+        match self.authority()? {
+            Authority::Space { .. } if sees_members.0.is_some() => Ok(()),
+            _ => self.require_admin(),
+        }
+    }
+
+    pub(super) fn give_pass(
+        &mut self,
+        user: UserId,
+        allowance: Allowance,
+        expires_on: Option<LocalDate>,
+    ) -> Result<Outcome, Refusal> {
+        self.require_pass_giver()?;
+        let account = keys::USER.get(self.store, user);
+        account
+            .filter(|it| it.status != UserStatus::Erased)
+            .ok_or(Refusal::NotFound(Kind::User))?;
+        if allowance.amount == Some(0) || allowance::validate(&[allowance]).is_err() {
+            return Err(Refusal::Invalid(Invalid::PassAmount));
+        }
+        // The proposer compares with the local date. This date has passed in every time zone.
+        let yesterday = self.now().minus_ms(DAY_MS).day().number();
+        if expires_on.is_some_and(|last| last.days_since_epoch() < yesterday) {
+            return Err(Refusal::Invalid(Invalid::PassExpiry));
+        }
+        if keys::PASS.all_of(self.store, user).len() >= MAX_PASSES {
+            return Err(full(MAX_PASSES));
+        }
+        let pass = Pass {
+            id: PassId::assigned(self.stamp.index, self.ordinal()),
+            user,
+            allowance,
+            expires_on,
+            used: 0,
+            created_at: self.now(),
+        };
+        keys::PASS.save(self.store, &pass);
+        self.note(Identity::PassGiven {
+            user,
+            pass: pass.id,
+        });
+        self.retry_waits_of(user);
+        Ok(Outcome::Pass(pass))
+    }
+
+    pub(super) fn remove_pass(&mut self, user: UserId, pass: PassId) -> Result<Outcome, Refusal> {
+        self.require_pass_giver()?;
+        keys::PASS
+            .get(self.store, (user, pass))
+            .ok_or(Refusal::NotFound(Kind::Pass))?;
+        keys::PASS.delete(self.store, (user, pass));
+        self.note(Identity::PassRemoved { user, pass });
+        Ok(Outcome::Done)
+    }
+}

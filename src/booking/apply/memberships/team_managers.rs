@@ -1,0 +1,171 @@
+//! The commands of a team's manager, and the answers of the people whom they invite.
+
+use crate::{
+    accounts::{account::User, identity::Identity, unproven::is_stranger},
+    apply::{Entry, full},
+    authorization::managed_team,
+    command::Actor,
+    format,
+    ids::{TeamId, TeamInvitationId, UserId},
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    memberships::team::{MAX_TEAM_INVITATIONS, TEAM_INVITATION_TTL_MS, TeamInvitation},
+    reply::{Kind, Outcome, Refusal},
+    text::Email,
+};
+
+impl Entry<'_> {
+    /// The outcome does not depend on whether the address has an account, unless that account is in the team.
+    pub(super) fn invite_to_team(&mut self, email: Email) -> Result<Outcome, Refusal> {
+        let team = managed_team(self.store, self.actor).ok_or(Refusal::Forbidden)?;
+        let known = keys::USER_BY_EMAIL.get(self.store, &email);
+        if known.is_some_and(|user| keys::MEMBER_OF_TEAM.contains(self.store, (team, user))) {
+            return Err(Refusal::AlreadyInTeam);
+        }
+        let others = crate::query::team_invitations_to(self.store, &email);
+        let replaced = others.iter().find(|it| it.team == team);
+        if replaced.is_none()
+            && keys::INVITATION_OF_TEAM.all_of(self.store, team).len() >= MAX_TEAM_INVITATIONS
+        {
+            return Err(full(MAX_TEAM_INVITATIONS));
+        }
+        if let Some(old) = replaced.or(others
+            .first()
+            .filter(|_| others.len() >= MAX_TEAM_INVITATIONS))
+        {
+            self.remove_team_invitation(old.id);
+        }
+        let invitation = TeamInvitation {
+            id: TeamInvitationId::assigned(self.stamp.index, self.ordinal()),
+            team,
+            email,
+            invited_by: self.caller()?.id,
+            expires_at: self.now().plus_ms(TEAM_INVITATION_TTL_MS),
+        };
+        let mut ids = keys::TEAM_INVITATIONS_TO
+            .get(self.store, &invitation.email)
+            .unwrap_or_default();
+        ids.push(invitation.id);
+        keys::TEAM_INVITATIONS_TO.put(self.store, &invitation.email, &ids);
+        keys::TEAM_INVITATION.save(self.store, &invitation);
+        keys::INVITATION_OF_TEAM.insert(self.store, (team, invitation.id));
+        self.arm(expiry(&invitation));
+        self.note(Identity::TeamInvitationMade {
+            team,
+            invitation: invitation.id,
+        });
+        Ok(Outcome::TeamInvitation(invitation))
+    }
+
+    pub(super) fn accept_team_invitation(
+        &mut self,
+        id: TeamInvitationId,
+    ) -> Result<Outcome, Refusal> {
+        let mut user = self.caller()?;
+        if is_stranger(self.store, &user) {
+            return Err(Refusal::EmailUnverified);
+        }
+        let is_own = |it: &TeamInvitation| {
+            user.email.as_ref() == Some(&it.email) && it.is_open(self.store, self.now())
+        };
+        let invitation = keys::TEAM_INVITATION.get(self.store, id).filter(is_own);
+        let invitation = invitation.ok_or(Refusal::NotFound(Kind::Invite))?;
+        // A member who could change teams at will could leave their allowances behind.
+        if user.team().is_some_and(|own| own != invitation.team) {
+            return Err(Refusal::AlreadyInTeam);
+        }
+        self.forget_team_invitation(&invitation);
+        self.set_team(&mut user, Some(invitation.team), None);
+        self.save_user(&mut user);
+        Ok(Outcome::User(user))
+    }
+
+    pub(super) fn delete_team_invitation(
+        &mut self,
+        id: TeamInvitationId,
+    ) -> Result<Outcome, Refusal> {
+        let user = self.caller()?;
+        let may = |it: &TeamInvitation| {
+            managed_team(self.store, self.actor) == Some(it.team)
+                || user.email.as_ref() == Some(&it.email) && !is_stranger(self.store, &user)
+        };
+        keys::TEAM_INVITATION
+            .get(self.store, id)
+            .filter(may)
+            .ok_or(Refusal::NotFound(Kind::Invite))?;
+        self.remove_team_invitation(id);
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn remove_from_team(&mut self, id: UserId) -> Result<Outcome, Refusal> {
+        let team = managed_team(self.store, self.actor).ok_or(Refusal::Forbidden)?;
+        let user = keys::USER
+            .get(self.store, id)
+            .filter(|it| it.team() == Some(team));
+        let mut user = user.ok_or(Refusal::NotFound(Kind::User))?;
+        if user.team.0.is_some_and(|it| it.is_manager) {
+            return Err(Refusal::Forbidden);
+        }
+        self.set_team(&mut user, None, None);
+        self.save_user(&mut user);
+        Ok(Outcome::Done)
+    }
+
+    fn caller(&self) -> Result<User, Refusal> {
+        match self.actor {
+            Actor::Member(id) => self.account(id),
+            Actor::Operator | Actor::System => Err(Refusal::Forbidden),
+        }
+    }
+
+    pub(super) fn withdraw_team_invitations_by(&mut self, user: UserId, team: TeamId) {
+        for invitation in crate::query::invitations_of_team(self.store, team) {
+            if invitation.invited_by == user {
+                self.remove_team_invitation(invitation.id);
+            }
+        }
+    }
+
+    /// Erases an address from the invitations of all teams.
+    pub(in crate::apply) fn forget_team_invitations_to(&mut self, email: &Email) {
+        if format::has_allowances(self.stamp.format) {
+            for id in keys::TEAM_INVITATIONS_TO
+                .get(self.store, email)
+                .unwrap_or_default()
+            {
+                self.remove_team_invitation(id);
+            }
+        }
+    }
+
+    pub(in crate::apply) fn remove_team_invitation(&mut self, id: TeamInvitationId) {
+        if let Some(invitation) = keys::TEAM_INVITATION.get(self.store, id) {
+            self.forget_team_invitation(&invitation);
+            self.note(Identity::TeamInvitationRemoved {
+                team: invitation.team,
+                invitation: id,
+            });
+        }
+    }
+
+    fn forget_team_invitation(&mut self, invitation: &TeamInvitation) {
+        let mut ids = keys::TEAM_INVITATIONS_TO
+            .get(self.store, &invitation.email)
+            .unwrap_or_default();
+        ids.retain(|id| *id != invitation.id);
+        keys::TEAM_INVITATIONS_TO.put_unless_default(self.store, &invitation.email, &ids);
+        keys::TEAM_INVITATION.delete(self.store, invitation.id);
+        keys::INVITATION_OF_TEAM.remove(self.store, (invitation.team, invitation.id));
+        self.disarm(expiry(invitation));
+    }
+}
+
+fn expiry(invitation: &TeamInvitation) -> Timer {
+    Timer {
+        due: invitation.expires_at,
+        kind: TimerKind::TeamInvitationExpires,
+        id: invitation.id.number(),
+    }
+}

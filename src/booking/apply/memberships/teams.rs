@@ -1,0 +1,170 @@
+//! Creating, changing and deleting teams, and putting a user into one.
+
+use crate::{
+    accounts::{account::User, identity::Identity},
+    apply::{Entry, check_version, full},
+    format::Added,
+    ids::{TeamId, ZoneId},
+    keys::{self, pending_work::Affected},
+    memberships::{
+        team::{MAX_TEAMS, Team, TeamChange, TeamMembership},
+        terms::Grant,
+    },
+    reply::{Kind, Outcome, Refusal},
+    statistics::Month,
+    text::Name,
+};
+use std::collections::BTreeSet;
+
+impl Entry<'_> {
+    pub(in crate::apply) fn team(&self, id: TeamId) -> Result<Team, Refusal> {
+        keys::TEAM
+            .get(self.store, id)
+            .ok_or(Refusal::NotFound(Kind::Team))
+    }
+
+    /// The team with this name, which is created if there is none.
+    pub(in crate::apply) fn team_named(&mut self, name: Name) -> Result<TeamId, Refusal> {
+        if let Some(id) = keys::TEAM_BY_NAME.get(self.store, &name) {
+            return Ok(id);
+        }
+        let change = TeamChange {
+            name: Some(name),
+            ..TeamChange::default()
+        };
+        Ok(self.save_team(None, change, None)?.id)
+    }
+
+    pub(super) fn save_team(
+        &mut self,
+        id: Option<TeamId>,
+        change: TeamChange,
+        expected_version: Option<u32>,
+    ) -> Result<Team, Refusal> {
+        self.require_admin()?;
+        let count = keys::TEAM_COUNT.get_or_default(self.store);
+        let old = match id {
+            Some(id) => self.team(id)?,
+            None if count >= MAX_TEAMS => return Err(full(MAX_TEAMS)),
+            None => Team {
+                name: change.name.clone().ok_or(Refusal::BadCommand)?,
+                id: TeamId::assigned(self.stamp.index, self.ordinal()),
+                allowances: Vec::new(),
+                zones: BTreeSet::new(),
+                members: 0,
+                version: 0,
+            },
+        };
+        check_version(expected_version, old.version)?;
+        let mut team = change.applied_to(old.clone()).map_err(Refusal::Invalid)?;
+        if keys::TEAM_BY_NAME
+            .get(self.store, &team.name)
+            .is_some_and(|other| other != team.id)
+        {
+            return Err(Refusal::TeamNameTaken);
+        }
+        if id.is_some() && team == old {
+            return Ok(team);
+        }
+        team.version += 1;
+        keys::TEAM.save(self.store, &team);
+        keys::TEAM_BY_NAME.delete(self.store, &old.name);
+        keys::TEAM_BY_NAME.put(self.store, &team.name, &team.id);
+        self.keep_zones(&old.zones, &team.zones);
+        self.note(Identity::TeamSaved { team: team.id });
+        if id.is_none() {
+            keys::TEAM_COUNT.put(self.store, &(count + 1));
+            return Ok(team);
+        }
+        let month = self.month();
+        keys::FORMER_TEAM.keep_before(self.store, team.id, month, &Grant::from(old.clone()));
+        if team.allowances != old.allowances {
+            self.resettle(Affected::Team(team.id), self.month(), None);
+        }
+        self.retry_waits_later((team.zones == old.zones).then_some(team.id));
+        Ok(team)
+    }
+
+    pub(super) fn delete_team(&mut self, id: TeamId) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let team = self.team(id)?;
+        if team.members > 0 {
+            return Err(Refusal::TeamInUse {
+                members: team.members,
+            });
+        }
+        for invitation in keys::INVITATION_OF_TEAM.all_of(self.store, id) {
+            self.remove_team_invitation(invitation);
+        }
+        keys::TEAM.delete(self.store, id);
+        keys::TEAM_BY_NAME.delete(self.store, &team.name);
+        let count = keys::TEAM_COUNT.get_or_default(self.store);
+        keys::TEAM_COUNT.put(self.store, &(count - 1));
+        self.keep_zones(&team.zones, &BTreeSet::new());
+        if !team.zones.is_empty() {
+            self.retry_waits_later(None);
+        }
+        keys::FORMER_TEAM.put(self.store, (id, Month::LAST), &team.into());
+        self.note(Identity::TeamDeleted { team: id });
+        Ok(Outcome::Done)
+    }
+
+    fn keep_zones(&mut self, old: &BTreeSet<ZoneId>, new: &BTreeSet<ZoneId>) {
+        for zone in old.symmetric_difference(new) {
+            let teams = keys::TEAMS_OF_ZONE.get(self.store, zone).unwrap_or(0);
+            let teams = if new.contains(zone) {
+                teams + 1
+            } else {
+                teams - 1
+            };
+            keys::TEAMS_OF_ZONE.put_unless_default(self.store, zone, &teams);
+        }
+    }
+
+    /// Puts a user into a team that exists, or into none. A user who stays in their team remains its manager, unless `is_manager` says
+    /// otherwise. The caller saves the account.
+    pub(in crate::apply) fn set_team(
+        &mut self,
+        user: &mut User,
+        team: Option<TeamId>,
+        is_manager: Option<bool>,
+    ) {
+        let old = user.team.0;
+        let kept = old.filter(|it| Some(it.team) == team);
+        let new = team.map(|team| TeamMembership {
+            team,
+            is_manager: is_manager.unwrap_or(kept.is_some_and(|it| it.is_manager)),
+            joined_at: kept.map_or(self.now(), |it| it.joined_at),
+        });
+        if new == old {
+            return;
+        }
+        if let Some(old) = old.filter(|it| it.is_manager) {
+            self.withdraw_team_invitations_by(user.id, old.team);
+        }
+        if kept.is_none() {
+            self.begin_new_terms(user, self.month());
+            if let Some(old) = old {
+                keys::MEMBER_OF_TEAM.remove(self.store, (old.team, user.id));
+                self.count_team_members(old.team, |members| members - 1);
+            }
+            if let Some(team) = team {
+                keys::MEMBER_OF_TEAM.insert(self.store, (team, user.id));
+                self.count_team_members(team, |members| members + 1);
+            }
+        }
+        user.team = Added(new);
+        let is_manager = new.is_some_and(|it| it.is_manager);
+        self.note(Identity::TeamSet {
+            user: user.id,
+            team,
+            is_manager,
+        });
+    }
+
+    fn count_team_members(&mut self, id: TeamId, change: fn(u32) -> u32) {
+        let mut team = self.team(id).expect("a team with members is not deleted");
+        team.members = change(team.members);
+        keys::TEAM.save(self.store, &team);
+    }
+}

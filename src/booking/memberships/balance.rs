@@ -1,0 +1,235 @@
+//! Balances: how much of each allowance is used and left, and how a booking would change that.
+
+use super::{
+    allowance::{Allowance, Unit},
+    charges::{AllowanceKey, Cover, Day, Quantities, Source, quantities},
+    month::Booked,
+    pass::Pass,
+    settlement::{self, Cause, Left, Settlement},
+    terms::Terms,
+};
+use crate::{
+    bookings::booking::Booking,
+    ids::{BookingId, TeamId, UserId},
+    keys,
+    scratch_store::ScratchStore,
+    spaces::{calendar::LocalDate, desk_kind::DeskKind},
+    statistics::Month,
+    store::Store,
+};
+
+/// One allowance in one month. Quantities are minutes or days, by its unit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Balance {
+    pub source: Source,
+    pub allowance: Allowance,
+    /// By the whole team for a team's allowance, and in all months for a pass. It does not include overage.
+    pub used: u32,
+    pub overage: u32,
+    /// The last date of a pass.
+    pub expires_on: Option<LocalDate>,
+}
+
+impl Balance {
+    fn of(source: Source, allowance: &Allowance, sum: &Quantities) -> Balance {
+        let key = AllowanceKey::of(source, allowance);
+        let of = |cover| sum.get(&(key, cover)).copied().unwrap_or(0);
+        Balance {
+            source,
+            allowance: *allowance,
+            used: of(Cover::Included),
+            overage: of(Cover::Overage) + of(Cover::Excess),
+            expires_on: None,
+        }
+    }
+
+    #[must_use]
+    pub fn key(&self) -> AllowanceKey {
+        AllowanceKey::of(self.source, &self.allowance)
+    }
+
+    /// `None` is unlimited.
+    #[must_use]
+    pub fn left(&self) -> Option<u32> {
+        Some(self.allowance.quantity()?.saturating_sub(self.used))
+    }
+}
+
+/// The charges of a member's month, by date.
+#[must_use]
+pub fn charged_days(store: &dyn Store, user: UserId, month: Month) -> Vec<Day> {
+    keys::CHARGED_DAY.all_of(store, (month, user))
+}
+
+/// Whether a booking's user, or their guests for a guest's booking, have overage for its kind on one of its dates.
+#[must_use]
+pub fn has_overage(store: &dyn Store, booking: &Booking) -> bool {
+    let booked = Booked::from(booking);
+    let is_over = |day: &Day| {
+        (day.person > 0) == booked.is_guest
+            && booked
+                .local
+                .days(booked.interval)
+                .any(|(date, _)| date == day.date)
+            && day
+                .charges
+                .iter()
+                .any(|it| it.kind == booked.kind && it.cover != Cover::Included)
+    };
+    booking.is_active()
+        && booked
+            .months()
+            .any(|month| charged_days(store, booking.user, month).iter().any(is_over))
+}
+
+/// A team's allowances in a month.
+#[must_use]
+pub fn of_team(
+    store: &dyn Store,
+    team: TeamId,
+    allowances: &[Allowance],
+    month: Month,
+) -> Vec<Balance> {
+    let sum = keys::TEAM_MONTH
+        .get(store, (month, team))
+        .unwrap_or_default();
+    let balance = |it| Balance::of(Source::Team(team), it, &sum);
+    allowances.iter().map(balance).collect()
+}
+
+/// A member's allowances in a month, in the order of charging. A pass is listed until it expires.
+#[must_use]
+pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> {
+    let terms = settlement::terms(store, user, month);
+    let own = quantities(&charged_days(store, user, month));
+    let of_plan = terms.plan_allowances.iter();
+    let mut all = Vec::from_iter(of_plan.map(|it| Balance::of(Source::Plan, it, &own)));
+    if let Some(team) = terms.team {
+        all.extend(of_team(store, team, &terms.team_allowances, month));
+    }
+    let mut passes = keys::PASS.all_of(store, user);
+    passes.retain(|it| it.expires_on.is_none_or(|last| month <= Month::of(last)));
+    passes.sort_by_key(|it| (it.expires_on.is_none(), it.expires_on, it.id));
+    all.extend(passes.iter().map(|pass: &Pass| Balance {
+        used: pass.used,
+        expires_on: pass.expires_on,
+        ..Balance::of(Source::Pass(pass.id), &pass.allowance, &own)
+    }));
+    all
+}
+
+/// The days and minutes that a member can still book of a kind on a date without overage; `None` if no allowance limits the kind.
+#[must_use]
+pub fn left_on(store: &dyn Store, user: UserId, kind: DeskKind, date: LocalDate) -> Option<Left> {
+    let month = Month::of(date);
+    let terms = Some(settlement::terms(store, user, month)).filter(|it| it.limits(kind))?;
+    let own = quantities(&charged_days(store, user, month));
+    let passes = keys::PASS.all_of(store, user);
+    Some(settlement::budget(store, month, &terms, &passes, &own).left(kind, date))
+}
+
+/// The most minutes of a kind that a member can add on a date before a booking is refused; `None` if the allowances set no limit.
+#[must_use]
+pub fn minutes_that_fit(
+    store: &dyn Store,
+    user: UserId,
+    kind: DeskKind,
+    date: LocalDate,
+) -> Option<u32> {
+    let left = left_on(store, user, kind, date).filter(|it| it.days == 0)?;
+    let month = Month::of(date);
+    let permits = |it: &Balance| {
+        it.allowance.overage
+            && it.allowance.kinds.includes(kind)
+            && it.expires_on.is_none_or(|last| date <= last)
+    };
+    let day = keys::CHARGED_DAY.get(store, ((month, user), (date, 0)));
+    let mut charged = day
+        .iter()
+        .flat_map(|day| &day.charges)
+        .map(|it| it.allowance);
+    let is_paid = charged.any(|it| it.unit == Unit::Days && it.kinds.includes(kind));
+    (!is_paid && !of_member(store, user, month).iter().any(permits)).then_some(left.minutes)
+}
+
+/// Bookings that are not stored: new ones, or those that take the place of a stored one.
+pub struct Proposal<'a> {
+    pub user: UserId,
+    pub replaced: Option<Booked>,
+    pub added: &'a [Booked],
+}
+
+/// The id of a new booking in a [`Proposal`]. It sorts after all others, as its real id will.
+pub const PROPOSED: BookingId = BookingId::from_number(u64::MAX);
+
+impl Proposal<'_> {
+    /// Settles the months that it touches, first those that lose time.
+    pub(crate) fn settle(&self, scratch: &mut ScratchStore<'_>) -> Vec<(Month, Settlement)> {
+        let edit = |bookings: &mut Vec<Booked>| {
+            bookings.retain(|it| self.replaced.is_none_or(|old| old.id != it.id));
+            bookings.extend(self.added);
+        };
+        let mut settled: Vec<(Month, Settlement)> = Vec::new();
+        for month in self
+            .replaced
+            .iter()
+            .chain(self.added)
+            .flat_map(Booked::months)
+        {
+            if settled.iter().all(|(done, _)| *done != month) {
+                let cause = Cause::Booked(u64::MAX);
+                settled.push((
+                    month,
+                    settlement::settle(scratch, (self.user, month), cause, &edit),
+                ));
+            }
+        }
+        settled
+    }
+
+    /// The allowances that it would use more of.
+    #[must_use]
+    pub fn uses(&self, store: &dyn Store) -> Vec<Use> {
+        let mut scratch = ScratchStore::over(store);
+        let mut uses = Vec::new();
+        for (month, settlement) in self.settle(&mut scratch) {
+            let balances = of_member(&scratch, self.user, month);
+            for (allowance, cover, difference) in settlement.changes() {
+                let after = balances.iter().find(|it| it.key() == allowance);
+                if let (Some(after), Ok(quantity)) = (after.copied(), u32::try_from(difference)) {
+                    uses.push(Use {
+                        month,
+                        after,
+                        cover,
+                        quantity,
+                    });
+                }
+            }
+        }
+        uses
+    }
+}
+
+/// The minutes or days that a booking would take from one allowance.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Use {
+    pub month: Month,
+    /// The allowance with the booking.
+    pub after: Balance,
+    pub cover: Cover,
+    pub quantity: u32,
+}
+
+impl Terms {
+    /// The amount of one of its allowances.
+    pub(crate) fn amount(&self, key: AllowanceKey) -> u32 {
+        let own = match key.source {
+            Source::Plan => &self.plan_allowances,
+            _ => &self.team_allowances,
+        };
+        let found = own
+            .iter()
+            .find(|it| AllowanceKey::of(key.source, it) == key);
+        found.and_then(|it| it.amount).unwrap_or(0)
+    }
+}

@@ -1,0 +1,305 @@
+//! Charges: which allowance pays for one person's bookings on one local date. Nothing here reads the store.
+//!
+//! The plan pays first, then the team, then the pass that expires first. Hours can come from several of them. A day pays for the whole
+//! date, so the hours that earlier allowances would have given stay with them.
+
+use super::allowance::{Allowance, Kinds, Unit};
+use crate::{
+    ids::{self, PassId, TeamId},
+    spaces::{
+        calendar::{DAY_MINUTES, LocalDate},
+        desk_kind::DeskKind,
+    },
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// A day with this many charges takes no further pass, so that it fits one value of the store.
+const MAX_CHARGES: usize = 200;
+
+/// Minutes for each of [`DeskKind::ALL`].
+pub type MinutesByKind = [u16; DeskKind::ALL.len()];
+
+/// The owner of an allowance, in the order of charging.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Source {
+    Plan,
+    Team(TeamId),
+    Pass(PassId),
+}
+
+impl Source {
+    /// Its stable name.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Source::Plan => "plan",
+            Source::Team(_) => "team",
+            Source::Pass(_) => "pass",
+        }
+    }
+}
+
+/// Identifies an allowance, whatever its amount.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct AllowanceKey {
+    pub source: Source,
+    pub kinds: Kinds,
+    pub unit: Unit,
+}
+
+impl AllowanceKey {
+    #[must_use]
+    pub const fn of(source: Source, allowance: &Allowance) -> AllowanceKey {
+        AllowanceKey {
+            source,
+            kinds: allowance.kinds,
+            unit: allowance.unit,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Cover {
+    /// Within the allowance's amount.
+    Included,
+    /// Overage that the allowance permits.
+    Overage,
+    /// Overage that no allowance permits. A booking that would add any is refused, but an import or a lower amount can cause it.
+    Excess,
+}
+
+/// Minutes or days, by allowance and cover.
+pub type Quantities = BTreeMap<(AllowanceKey, Cover), u32>;
+
+/// Booked minutes of one kind, and the allowance that they count against.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Charge {
+    pub allowance: AllowanceKey,
+    pub cover: Cover,
+    pub kind: DeskKind,
+    pub minutes: u16,
+}
+
+/// The charges of one person on one local date.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Day {
+    pub date: LocalDate,
+    /// 0 for the member. Guests who are there at the same time have different numbers.
+    pub person: u16,
+    pub charges: Vec<Charge>,
+    /// The minutes that may spend a pass: those that were booked while an allowance limited them, and not imported.
+    pub(crate) pass_minutes: MinutesByKind,
+    /// The log index at which such minutes were last added. A pass that was given later is not spent on them.
+    pub(crate) booked_index: u64,
+}
+
+impl Day {
+    pub(crate) fn new(date: LocalDate, person: u16) -> Day {
+        Day {
+            date,
+            person,
+            charges: Vec::new(),
+            pass_minutes: MinutesByKind::default(),
+            booked_index: 0,
+        }
+    }
+
+    pub(crate) fn minutes(&self, kind: DeskKind) -> u16 {
+        minutes_of(&self.charges, kind)
+    }
+
+    pub(crate) fn spends_a_pass(&self) -> bool {
+        let mut sources = self.charges.iter().map(|it| it.allowance.source);
+        sources.any(|source| matches!(source, Source::Pass(_)))
+    }
+}
+
+/// The sum of the charges of these days.
+pub fn quantities<'a>(days: impl IntoIterator<Item = &'a Day>) -> Quantities {
+    let mut sum = Quantities::new();
+    for (key, quantity) in days.into_iter().flat_map(|day| of_one_day(&day.charges)) {
+        *sum.entry(key).or_default() += quantity;
+    }
+    sum
+}
+
+/// One day pays for all kinds of its allowance, so only the first charge to it counts.
+fn of_one_day(charges: &[Charge]) -> impl Iterator<Item = ((AllowanceKey, Cover), u32)> {
+    let key = |it: &Charge| (it.allowance, it.cover);
+    charges.iter().enumerate().map(move |(at, charge)| {
+        let quantity = match charge.allowance.unit {
+            Unit::Hours => charge.minutes.into(),
+            Unit::Days => u32::from(charges[..at].iter().all(|it| key(it) != key(charge))),
+        };
+        (key(charge), quantity)
+    })
+}
+
+fn minutes_of(charges: &[Charge], kind: DeskKind) -> u16 {
+    let of_kind = charges.iter().filter(|it| it.kind == kind);
+    of_kind.map(|it| it.minutes).sum()
+}
+
+fn included(charges: &[Charge], allowance: AllowanceKey) -> i64 {
+    let own = of_one_day(charges).filter(|(key, _)| *key == (allowance, Cover::Included));
+    own.map(|(_, quantity)| i64::from(quantity)).sum()
+}
+
+/// An allowance that a member can spend.
+pub(crate) struct Available {
+    pub(crate) key: AllowanceKey,
+    pub(crate) permits_overage: bool,
+    /// Minutes or days. It is negative while a lowered amount is being settled.
+    pub(crate) left: i64,
+    pub(crate) expires_on: Option<LocalDate>,
+}
+
+/// The allowances of a member in a month, in the order of charging.
+pub(crate) struct Budget(pub(crate) Vec<Available>);
+
+impl Budget {
+    /// Whether a charge was made to a team that the member has left, or to a pass that was removed. It stays there.
+    pub(crate) fn is_final(&self, charge: &Charge, team: Option<TeamId>) -> bool {
+        match charge.allowance.source {
+            Source::Plan => false,
+            Source::Team(own) => Some(own) != team,
+            Source::Pass(_) => self.0.iter().all(|it| it.key != charge.allowance),
+        }
+    }
+
+    /// Gives back the charges of a day for which `is_kept` is false.
+    pub(crate) fn release(&mut self, day: &mut Day, is_kept: impl Fn(&Budget, &Charge) -> bool) {
+        let mut kept = day.charges.clone();
+        kept.retain(|charge| is_kept(self, charge));
+        self.replace(day, kept);
+    }
+
+    fn replace(&mut self, day: &mut Day, charges: Vec<Charge>) {
+        for available in &mut self.0 {
+            available.left +=
+                included(&day.charges, available.key) - included(&charges, available.key);
+        }
+        day.charges = charges;
+    }
+
+    /// Charges a day anew for these minutes. Its own charges are given back first, so it never ends up worse than it was.
+    pub(crate) fn charge(&mut self, day: &mut Day, minutes: MinutesByKind, team: Option<TeamId>) {
+        self.release(day, |budget, charge| budget.is_final(charge, team));
+        let mut rest = minutes;
+        day.charges.retain_mut(|charge| {
+            let rest = &mut rest[charge.kind as usize];
+            charge.minutes = match charge.allowance.unit {
+                Unit::Hours => charge.minutes.min(*rest),
+                Unit::Days => *rest,
+            };
+            *rest -= charge.minutes;
+            charge.minutes > 0
+        });
+        let mut kinds = Vec::from(DeskKind::ALL);
+        kinds.retain(|kind| rest[*kind as usize] > 0);
+        // Kinds can compete for one allowance, or share one day, so every order of them is tried.
+        let charged = orders(&kinds).into_iter().map(|order| {
+            let mut charges = day.charges.clone();
+            for kind in order {
+                self.charge_kind(day, kind, rest[kind as usize], &mut charges);
+            }
+            charges
+        });
+        let cheapest = charged.min_by_key(|charges| cost(charges));
+        self.replace(day, cheapest.unwrap_or_default());
+    }
+
+    fn charge_kind(&self, day: &Day, kind: DeskKind, minutes: u16, charges: &mut Vec<Charge>) {
+        let is_for_kind = |it: &&Available| it.key.kinds.includes(kind);
+        let first = self.0.iter().find(is_for_kind);
+        let Some(first) = first.filter(|it| !matches!(it.key.source, Source::Pass(_))) else {
+            return;
+        };
+        let charge = |allowance, cover, minutes| Charge {
+            allowance,
+            cover,
+            kind,
+            minutes,
+        };
+        let is_paid = |it: &&Charge| it.allowance.unit == Unit::Days && it.cover == Cover::Included;
+        let mut paid = charges.iter().filter(is_paid).map(|it| it.allowance);
+        if let Some(paid) = paid.find(|it| it.kinds.includes(kind)) {
+            return charges.push(charge(paid, Cover::Included, minutes));
+        }
+        let (mut hours, mut rest) = (Vec::new(), minutes);
+        let mut for_passes = day.pass_minutes[kind as usize];
+        let mut permits_overage = None;
+        for available in self.0.iter().filter(is_for_kind) {
+            let mut wanted = rest;
+            if let Source::Pass(pass) = available.key.source {
+                wanted = wanted.min(for_passes);
+                if wanted == 0
+                    || ids::index_of(pass.number()) > day.booked_index
+                    || available.expires_on.is_some_and(|last| last < day.date)
+                    || charges.len() + hours.len() >= MAX_CHARGES
+                {
+                    continue;
+                }
+            }
+            permits_overage =
+                permits_overage.or(available.permits_overage.then_some(available.key));
+            let left = available.left - included(charges, available.key);
+            if left <= 0 {
+                continue;
+            }
+            if available.key.unit == Unit::Days {
+                return charges.push(charge(available.key, Cover::Included, minutes));
+            }
+            let taken = wanted.min(u16::try_from(left).unwrap_or(u16::MAX));
+            hours.push(charge(available.key, Cover::Included, taken));
+            rest -= taken;
+            if rest == 0 {
+                return charges.append(&mut hours);
+            }
+            if matches!(available.key.source, Source::Pass(_)) {
+                for_passes -= taken;
+            }
+        }
+        let (allowance, cover) =
+            permits_overage.map_or((first.key, Cover::Excess), |it| (it, Cover::Overage));
+        match allowance.unit {
+            Unit::Days => charges.push(charge(allowance, cover, minutes)),
+            Unit::Hours => {
+                charges.extend(hours.into_iter().chain([charge(allowance, cover, rest)]))
+            }
+        }
+    }
+}
+
+fn orders(kinds: &[DeskKind]) -> Vec<Vec<DeskKind>> {
+    if kinds.len() <= 1 {
+        return vec![kinds.to_vec()];
+    }
+    let ending_with = |last: &DeskKind| {
+        let others = Vec::from_iter(kinds.iter().copied().filter(|it| it != last));
+        let mut all = orders(&others);
+        all.iter_mut().for_each(|order| order.push(*last));
+        all
+    };
+    kinds.iter().rev().flat_map(ending_with).collect()
+}
+
+/// The minutes of excess, overage, passes, team and plan, to be compared in this order.
+fn cost(charges: &[Charge]) -> [u32; 5] {
+    let mut cost = [0; 5];
+    for ((allowance, cover), quantity) in of_one_day(charges) {
+        let rank = match (cover, allowance.source) {
+            (Cover::Excess, _) => 0,
+            (Cover::Overage, _) => 1,
+            (Cover::Included, Source::Pass(_)) => 2,
+            (Cover::Included, Source::Team(_)) => 3,
+            (Cover::Included, Source::Plan) => 4,
+        };
+        cost[rank] += match allowance.unit {
+            Unit::Hours => quantity,
+            Unit::Days => quantity * u32::from(DAY_MINUTES),
+        };
+    }
+    cost
+}

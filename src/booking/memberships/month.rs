@@ -1,0 +1,172 @@
+//! A user's bookings in a local month.
+//!
+//! The state machine has no time-zone data, but every booking records its local start. Its days and months are measured from there, so
+//! a booking across the end of a month counts in both. The judge, the member's page and the usage report all use this.
+
+use crate::{
+    bookings::booking::Booking,
+    ids::{BookingId, UserId},
+    instant::{DAY_MS, Instant, Interval},
+    keys::{self, user_sheet::Stay},
+    spaces::{
+        calendar::{LocalDate, LocalStart},
+        desk_kind::DeskKind,
+    },
+    statistics::Month,
+    store::Store,
+};
+
+/// The most bookings of guests, and the most no-shows, that are charged to one member in a month.
+const MAX_LISTED: usize = 4_096;
+
+/// The part of a booking that allowances count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Booked {
+    pub id: BookingId,
+    pub kind: DeskKind,
+    pub interval: Interval,
+    pub local: LocalStart,
+    pub is_guest: bool,
+}
+
+impl From<&Booking> for Booked {
+    fn from(booking: &Booking) -> Booked {
+        Booked {
+            id: booking.id,
+            kind: booking.kind(),
+            interval: booking.interval,
+            local: booking.local,
+            is_guest: booking.is_guest(),
+        }
+    }
+}
+
+impl Booked {
+    /// Its parts on the local dates of a month.
+    pub fn days_in(&self, month: Month) -> impl Iterator<Item = (LocalDate, Interval)> + use<> {
+        let days = self.local.days(self.interval);
+        days.filter(move |(date, _)| Month::of(*date) == month)
+    }
+
+    /// The one or two months that it touches.
+    pub(crate) fn months(&self) -> impl Iterator<Item = Month> + use<> {
+        let first = Month::of(self.local.date);
+        let second = self.days_in(first.next()).next().map(|_| first.next());
+        std::iter::once(first).chain(second)
+    }
+}
+
+/// The bookings that are charged to a user in a local month: their own, their guests', and no-shows where the space charges them.
+#[must_use]
+pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<Booked> {
+    let Some(around) = in_utc(month).map(|utc| utc.widened(DAY_MS)) else {
+        return Vec::new();
+    };
+    let (first, sheets) = (around.starts().day(), around.days().count());
+    let mut all = Vec::new();
+    for kind in DeskKind::ALL {
+        let stays = keys::user_sheet::of_kind_from_day(store, user, kind, first, sheets);
+        let near = stays.iter().filter(|stay| stay.interval.overlaps(around));
+        all.extend(near.map(|stay| Booked {
+            id: stay.booking,
+            kind,
+            interval: stay.interval,
+            local: local_start(store, stay),
+            is_guest: false,
+        }));
+    }
+    let others =
+        others_ending_after(store, user, around.starts()).filter(|(_, at)| at.overlaps(around));
+    let others = others.filter_map(|(id, _)| keys::BOOKING.get(store, id));
+    all.extend(others.map(|booking| Booked::from(&booking)));
+    all.retain(|it| it.days_in(month).next().is_some());
+    all
+}
+
+/// The charged bookings that are on none of the user's sheets.
+fn others_ending_after(
+    store: &dyn Store,
+    user: UserId,
+    moment: Instant,
+) -> impl Iterator<Item = (BookingId, Interval)> {
+    let guests = keys::guest_of_host::ending_after(store, user, moment, MAX_LISTED);
+    let after = Some((moment, BookingId::from_number(u64::MAX)));
+    let no_shows = keys::CHARGED_NO_SHOW.list_of(store, user, after, MAX_LISTED);
+    guests
+        .into_iter()
+        .map(|it| (it.booking, it.interval))
+        .chain(no_shows)
+}
+
+/// The months from `first` on in which a user may have bookings.
+pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<Month> {
+    let Some(starts) = in_utc(first).map(|utc| utc.widened(DAY_MS).starts()) else {
+        return Vec::new();
+    };
+    let stays = keys::user_sheet::from_day(store, user, starts.day(), MAX_LISTED);
+    let others = others_ending_after(store, user, starts).map(|(_, interval)| interval);
+    let near = stays
+        .iter()
+        .map(|it| it.interval)
+        .chain(others)
+        .map(|it| it.widened(DAY_MS));
+    let mut months = Vec::from_iter(
+        near.flat_map(|it| [it.starts(), it.ends()])
+            .map(Month::in_utc_at),
+    );
+    months.retain(|month| *month >= first);
+    months.sort_unstable();
+    months.dedup();
+    months
+}
+
+fn local_start(store: &dyn Store, stay: &Stay) -> LocalStart {
+    let stored = keys::BOOKING
+        .get(store, stay.booking)
+        .map(|booking| booking.local);
+    let local = stored.or_else(|| keys::provisional_start::get(store, stay.booking));
+    local.expect("a sheet names bookings that exist")
+}
+
+/// A month in UTC; `None` beyond the calendar. In every time zone, the local month begins and ends within a day of it.
+#[must_use]
+pub fn in_utc(month: Month) -> Option<Interval> {
+    let midnight = |days: u32| Instant::from_ms(u64::from(days) * DAY_MS);
+    let first = month.dates().next()?.days_since_epoch();
+    let last = month.dates().last()?.days_since_epoch();
+    Interval::new(midnight(first), midnight(last + 1)).ok()
+}
+
+/// The part of an interval that lies in a local month, given the local time at its start.
+#[must_use]
+pub fn part_in(month: Month, interval: Interval, local: LocalStart) -> Option<Interval> {
+    let mut dates = month.dates();
+    let first = dates.next()?.days_since_epoch();
+    let next = dates.last()?.days_since_epoch() + 1;
+    let at = |day: u32| {
+        local.midnight(
+            interval.starts(),
+            day.saturating_sub(local.date.days_since_epoch()),
+        )
+    };
+    let part = Interval::new(at(first), at(next)).ok()?;
+    part.intersection(interval)
+}
+
+/// How long the user's bookings are in a local month. Cancelled bookings and no-shows do not count.
+pub(crate) fn booked_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
+    let Some(utc) = in_utc(month) else {
+        return 0;
+    };
+    let around = utc.widened(DAY_MS);
+    let (first, sheets) = (around.starts().day(), around.days().count());
+    let part = |stay: &Stay| {
+        if utc.covers(stay.interval.widened(DAY_MS)) {
+            return Some(stay.interval);
+        }
+        part_in(month, stay.interval, local_start(store, stay))
+    };
+    let stays = keys::user_sheet::from_day(store, user, first, sheets);
+    let near = stays.iter().filter(|stay| stay.interval.overlaps(around));
+    near.filter_map(part).map(Interval::length_ms).sum()
+}

@@ -1,0 +1,37 @@
+//! Passes: an allowance that staff give to one member, and that does not renew.
+
+use super::allowance::Allowance;
+use crate::{
+    ids::{PassId, UserId},
+    instant::Instant,
+    spaces::calendar::LocalDate,
+};
+use serde::{Deserialize, Serialize};
+
+/// The most passes of one user, spent and expired ones included.
+pub const MAX_PASSES: usize = 100;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Pass {
+    pub id: PassId,
+    pub user: UserId,
+    pub allowance: Allowance,
+    /// The last local date that it covers.
+    pub expires_on: Option<LocalDate>,
+    /// The minutes or days that bookings have spent.
+    pub used: u32,
+    pub created_at: Instant,
+}
+
+impl Pass {
+    /// The minutes or days that are left; `None` is unlimited.
+    #[must_use]
+    pub fn left(&self) -> Option<u32> {
+        Some(self.allowance.quantity()?.saturating_sub(self.used))
+    }
+
+    #[must_use]
+    pub fn is_valid_on(&self, date: LocalDate) -> bool {
+        self.expires_on.is_none_or(|last| date <= last)
+    }
+}

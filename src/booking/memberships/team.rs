@@ -1,0 +1,117 @@
+//! Teams: the people of one company, who share allowances and may have zones to themselves.
+
+use super::allowance::{self, Allowance};
+use crate::{
+    accounts::account::User,
+    ids::{TeamId, TeamInvitationId, UserId, ZoneId},
+    instant::{DAY_MS, Instant},
+    keys,
+    reply::Invalid,
+    spaces::layout::Desk,
+    store::Store,
+    text::{Email, Name},
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+/// The most teams of a cluster.
+pub const MAX_TEAMS: usize = 2_000;
+/// The most zones that are kept for one team.
+pub const MAX_TEAM_ZONES: usize = 50;
+/// The most open invitations of one team, and the most for one address.
+pub const MAX_TEAM_INVITATIONS: usize = 50;
+/// How long an invitation to a team is open.
+pub const TEAM_INVITATION_TTL_MS: u64 = 14 * DAY_MS;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Team {
+    pub id: TeamId,
+    /// Unique among teams.
+    pub name: Name,
+    /// Shared by all its members, each month.
+    pub allowances: Vec<Allowance>,
+    /// A zone that any team lists can be booked only by the teams that list it.
+    pub zones: BTreeSet<ZoneId>,
+    /// How many users are in it.
+    pub members: u32,
+    /// Counts changes of everything but `members`, from 1.
+    pub version: u32,
+}
+
+/// Changes to a team. A field that is `None` stays as it is.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TeamChange {
+    pub name: Option<Name>,
+    pub allowances: Option<Vec<Allowance>>,
+    pub zones: Option<BTreeSet<ZoneId>>,
+}
+
+impl TeamChange {
+    /// The team after the change, with its old version.
+    pub(crate) fn applied_to(self, team: Team) -> Result<Team, Invalid> {
+        let team = Team {
+            name: self.name.unwrap_or(team.name),
+            allowances: self.allowances.unwrap_or(team.allowances),
+            zones: self.zones.unwrap_or(team.zones),
+            ..team
+        };
+        if team.zones.len() > MAX_TEAM_ZONES {
+            return Err(Invalid::TeamZones);
+        }
+        allowance::validate(&team.allowances).map(|()| team)
+    }
+}
+
+/// A user's place in a team.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TeamMembership {
+    pub team: TeamId,
+    pub is_manager: bool,
+    /// Managers see no booking that ended before this.
+    pub joined_at: Instant,
+}
+
+/// A manager's invitation. It admits nobody to the cluster: only an account with this address can accept it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TeamInvitation {
+    pub id: TeamInvitationId,
+    pub team: TeamId,
+    pub email: Email,
+    pub invited_by: UserId,
+    pub expires_at: Instant,
+}
+
+impl TeamInvitation {
+    /// Whether it can be accepted. It ends with its maker's right.
+    #[must_use]
+    pub fn is_open(&self, store: &dyn Store, now: Instant) -> bool {
+        let maker = keys::USER.get(store, self.invited_by);
+        self.expires_at > now && maker.is_some_and(|it| it.managed_team() == Some(self.team))
+    }
+}
+
+impl User {
+    #[must_use]
+    pub fn team(&self) -> Option<TeamId> {
+        self.team.0.map(|it| it.team)
+    }
+
+    /// The team that the user manages, unless the account is suspended.
+    #[must_use]
+    pub fn managed_team(&self) -> Option<TeamId> {
+        let managed = self.team.0.filter(|it| it.is_manager && self.is_active());
+        managed.map(|it| it.team)
+    }
+}
+
+/// Whether a desk's zone is kept for teams that this user is not in. A member's own desk is theirs in any zone.
+#[must_use]
+pub fn is_kept_from(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
+    let kept = desk
+        .zone
+        .filter(|zone| keys::TEAMS_OF_ZONE.get(store, *zone).is_some());
+    kept.is_some_and(|zone| {
+        let team = || keys::TEAM.get(store, keys::USER.get(store, user)?.team()?);
+        desk.owner() != Some(user) && !team().is_some_and(|team| team.zones.contains(&zone))
+    })
+}

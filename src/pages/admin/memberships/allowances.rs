@@ -1,0 +1,140 @@
+//! The fields in which staff enter allowances: three rows for a plan or a team, and one for a pass.
+
+use maud::{Markup, html};
+use mesto_api::{
+    memberships::wire::allowance::{AllowanceTermsBody, UnitBody},
+    problem::Problem,
+};
+use mesto_booking::{
+    memberships::allowance::{Allowance, Kinds, MAX_AMOUNT, Unit},
+    spaces::desk_kind::DeskKind::{self, Desk, Parking, Room},
+};
+use mesto_service::FieldError;
+
+use crate::{
+    admin::inputs::{Draft, FormField, number},
+    memberships::allowances,
+    shared::{context::PageContext, form::Form},
+};
+
+const CHOICES: [&[DeskKind]; 7] = [
+    &[Desk],
+    &[Room],
+    &[Parking],
+    &[Desk, Room],
+    &[Desk, Parking],
+    &[Room, Parking],
+    &[],
+];
+/// The value of the choice for all kinds.
+const ALL: &str = "all";
+
+fn kinds_value(kinds: Kinds) -> String {
+    match Vec::from_iter(kinds.listed().map(DeskKind::name)) {
+        names if names.is_empty() || names.len() == DeskKind::ALL.len() => ALL.to_owned(),
+        names => names.join(" "),
+    }
+}
+
+/// The kinds, amount and unit of one allowance, in fields whose names begin with `prefix`.
+pub(in crate::admin) fn terms(
+    ctx: &PageContext,
+    sent: Option<(&Form, &Problem)>,
+    prefix: &str,
+    (now, is_optional): (Option<&Allowance>, bool),
+) -> Markup {
+    let (locale, draft) = (&ctx.locale, Draft::new(ctx, sent));
+    let none = is_optional.then(|| (String::new(), "–".to_owned()));
+    let choices = CHOICES.map(|kinds| kinds.iter().copied().collect());
+    let choices = choices.map(|kinds| (kinds_value(kinds), allowances::kinds(locale, kinds)));
+    let units = [Unit::Days, Unit::Hours].map(|it| {
+        (
+            it.name().to_owned(),
+            locale.t(&format!("allowance-unit-{}", it.name())),
+        )
+    });
+    let amount = now
+        .and_then(|it| it.amount)
+        .map(|it| it.to_string())
+        .unwrap_or_default();
+    let name = format!("{prefix}amount");
+    let field = FormField {
+        name: &name,
+        label: locale.t("allowance-amount"),
+        kind: "number",
+        value: draft.value(&name, &amount),
+        hint: draft.clash(&name, &amount, &amount),
+        required: false,
+    };
+    html! {
+        (draft.choice(&format!("{prefix}kinds"), &locale.t("allowance-for"), none.into_iter().chain(choices), &now.map(|it| kinds_value(it.kinds)).unwrap_or_default()))
+        (field.show(ctx, sent.map(|(_, problem)| problem)))
+        (draft.shown(&name, [amount.as_str()]))
+        (draft.choice(&format!("{prefix}unit"), &locale.t("allowance-unit"), units, now.map_or(Unit::Days, |it| it.unit).name()))
+    }
+}
+
+/// The monthly allowances of a plan or a team.
+pub(super) fn rows(
+    ctx: &PageContext,
+    sent: Option<(&Form, &Problem)>,
+    now: &[Allowance],
+) -> Markup {
+    let (locale, draft) = (&ctx.locale, Draft::new(ctx, sent));
+    html! {
+        fieldset.allowance-rows {
+            legend { (locale.t("allowances-monthly")) }
+            p.hint { (locale.t("allowances-hint")) }
+            @for row in 0..DeskKind::ALL.len() {
+                @let (name, permits) = (format!("allowances/{row}/overage"), now.get(row).is_some_and(|it| it.overage));
+                div.allowance role="group" aria-label={ (locale.t("allowances")) " " (row + 1) } {
+                    (terms(ctx, sent, &format!("allowances/{row}/"), (now.get(row), true)))
+                    label.check { input type="checkbox" name=(name) value="yes" checked[draft.ticked(&name, "yes", permits)]; span { (locale.t("allowance-permit-overage")) } }
+                    (draft.shown(&name, permits.then_some("yes")))
+                }
+            }
+        }
+    }
+}
+
+/// The allowance in the fields whose names begin with `prefix`, unless they are blank.
+pub(in crate::admin) fn parse(
+    form: &Form,
+    prefix: &str,
+    wrong: &mut Vec<FieldError>,
+) -> Option<AllowanceTermsBody> {
+    let amount = number(form, &format!("{prefix}amount"), 0..=MAX_AMOUNT, wrong);
+    let Some(kinds) = form.optional(&format!("{prefix}kinds")) else {
+        if amount.is_some() {
+            wrong.push(FieldError::new(
+                &format!("/{prefix}amount"),
+                "needs_kinds",
+                "choose what it is for",
+            ));
+        }
+        return None;
+    };
+    Some(AllowanceTermsBody {
+        unit: if form.text(&format!("{prefix}unit")) == Unit::Hours.name() {
+            UnitBody::Hours
+        } else {
+            UnitBody::Days
+        },
+        amount: amount.map(i64::from),
+        kinds: (kinds != ALL).then(|| kinds.split_whitespace().map(str::to_owned).collect()),
+        overage: Some(form.optional(&format!("{prefix}overage")).is_some()),
+    })
+}
+
+/// The allowances of a plan or a team; `None` for a form without these fields, which leaves them as they are.
+pub(super) fn parse_rows(
+    form: &Form,
+    wrong: &mut Vec<FieldError>,
+) -> Option<Vec<AllowanceTermsBody>> {
+    form.all("allowances/0/kinds").first()?;
+    let rows = 0..DeskKind::ALL.len();
+    Some(
+        rows.filter_map(|row| parse(form, &format!("allowances/{row}/"), wrong))
+            .collect(),
+    )
+}

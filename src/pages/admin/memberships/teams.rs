@@ -1,0 +1,326 @@
+//! The pages that list, create, change and delete teams.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_api::{memberships::wire::team::TeamPatch, problem::Problem};
+use mesto_booking::{accounts::account::User, memberships::team::Team};
+use mesto_service::{
+    Failure, Staff,
+    accounts::{
+        directory::{UserSearch, Window},
+        user_list::UserChange,
+    },
+    collation::sorted_by_name,
+    memberships::{plans::Place, teams::MembershipRequest},
+};
+
+use super::{
+    allowances,
+    plans::{checkboxes, texts},
+};
+use crate::{
+    PageResult,
+    admin::{
+        context::AdminContext,
+        form_problem,
+        inputs::{Draft, FormField, error_summary, require_valid},
+        layout::{Section, page, success_banner},
+        people,
+    },
+    memberships::{allowances::describe, zones},
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        layout::redirect,
+        links,
+        notice::Notice,
+        picker::{self, Picker},
+        table::pager,
+    },
+};
+
+const PATH: &str = "/admin/teams";
+/// The most teams on one page of the list, and the most members on a team's page.
+const PAGE: usize = 100;
+
+type Sent<'a> = Option<(&'a Form, &'a Problem)>;
+
+pub(crate) async fn list(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
+    list_page(&admin_ctx, &query.unwrap_or_default(), None).await
+}
+
+async fn list_page(admin_ctx: &AdminContext, query: &str, sent: Sent<'_>) -> PageResult {
+    let AdminContext { ctx, admin, caller } = admin_ctx;
+    let (service, locale) = (ctx.service(), &ctx.locale);
+    let found = read(|consistency| service.teams(admin, consistency)).await?;
+    let places = read(|consistency| service.plan_places(caller, consistency)).await?;
+    let teams = sorted_by_name(&found.indexed.value, |team| team.name.as_str());
+    let offset = links::parameter(query, "offset").and_then(|it| it.parse::<u32>().ok());
+    let offset = offset.map_or(0, |it| it as usize);
+    let main = html! {
+        (success_banner(ctx, Some(query)))
+        div.page-head { h1 { (locale.t("teams")) } a.button.small href="/admin/statement?by=team" { (locale.t("statement")) } }
+        p.lead { (locale.t("teams-why")) }
+        @if !teams.is_empty() {
+            div.scroll { table.dense {
+                thead { tr { @for id in ["team", "team-members", "allowances-monthly"] { th scope="col" { (locale.t(id)) } } } }
+                tbody { @for team in teams.iter().skip(offset).take(PAGE) { tr {
+                    th scope="row" { a.user-text href={ (PATH) "/" (team.id) } { (team.name) } }
+                    td { (team.members) }
+                    td { (Vec::from_iter(team.allowances.iter().map(|it| describe(locale, it))).join(" · ")) }
+                } } }
+            } }
+            (pager(ctx, PATH, offset, PAGE, teams.len()))
+        }
+        form.card.stack method="post" action=(PATH) data-send {
+            h2 { (locale.t("team-new")) }
+            (fields(ctx, None, &places.indexed.value, sent))
+            button.main { (locale.t("team-create")) }
+        }
+    };
+    let status = sent.map(|(_, problem)| problem.code().status());
+    let page = page(ctx, Section::Teams, locale.t("teams"), &main)
+        .at_index(found.indexed.index, found.stale);
+    Ok(page.status(status.unwrap_or_default()).show(ctx))
+}
+
+pub(crate) async fn show(
+    admin_ctx: AdminContext,
+    Path(team): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    team_page(&admin_ctx, &team, query.as_deref(), None).await
+}
+
+async fn team_page(
+    admin_ctx: &AdminContext,
+    name: &str,
+    query: Option<&str>,
+    sent: Sent<'_>,
+) -> PageResult {
+    let AdminContext { ctx, admin, caller } = admin_ctx;
+    let (service, locale, staff) = (ctx.service(), &ctx.locale, Staff::from(*admin));
+    let found = read(|consistency| service.team(admin, consistency, name)).await?;
+    let places = read(|consistency| service.plan_places(caller, consistency)).await?;
+    let team = &found.indexed.value;
+    let search = UserSearch {
+        team: Some(team.id.to_string()),
+        ..UserSearch::default()
+    };
+    let window = Window {
+        limit: PAGE,
+        ..Window::default()
+    };
+    let members =
+        read(|consistency| service.directory(&staff, consistency, &search, window)).await?;
+    let (path, problem) = (
+        format!("{PATH}/{}", team.id),
+        sent.map(|(_, problem)| problem),
+    );
+    let own = sent.filter(|(form, _)| !form.all("name").is_empty());
+    let typed = sent.map(|(form, _)| form.text("user")).unwrap_or_default();
+    let main = html! {
+        (success_banner(ctx, query))
+        div.page-head {
+            h1.user-text { (team.name) }
+            a.button.small href={ "/admin/statement?team=" (team.id) } { (locale.t("statement")) }
+        }
+        (error_summary(ctx, problem.filter(|_| own.is_none())))
+        section.card #members {
+            h2 { (locale.t_with("membership-members", &[("count", team.members.into())])) }
+            @if team.members > 0 { table.dense { tbody { @for (user, _) in &members.indexed.value.rows { (member_row(ctx, user)) } } } }
+            @if members.indexed.value.found > PAGE { p { a href={ "/admin/users?team=" (team.id) } { (locale.t("team-all-members")) } } }
+            form.inline method="post" action={ (path) "/members" } data-send {
+                (ctx.hidden_fields())
+                (Picker { name: "user", label: locale.t("who"), value: &typed, required: true }.show(ctx, problem))
+                button { (locale.t("team-add")) }
+            }
+        }
+        form.card.stack method="post" action=(path) data-send {
+            (Draft::new(ctx, own).version("version", team.version))
+            (fields(ctx, Some(team), &places.indexed.value, own))
+            p.hint { (locale.t("allowances-change-hint")) }
+            button.main { (locale.t("save")) }
+        }
+        form.card.stack method="post" action={ (path) "/delete" } data-send {
+            (ctx.hidden_fields())
+            button.danger { (locale.t("team-delete")) }
+        }
+    };
+    let status = problem.map(|problem| problem.code().status());
+    let page = page(ctx, Section::Teams, team.name.to_string(), &main)
+        .at_index(found.indexed.index, found.stale);
+    Ok(page.status(status.unwrap_or_default()).show(ctx))
+}
+
+/// Its buttons post to the member's own page, whose message has Undo.
+fn member_row(ctx: &PageContext, user: &User) -> Markup {
+    let (locale, is_manager) = (&ctx.locale, user.team.0.is_some_and(|it| it.is_manager));
+    let button = |name: &str, value: &str, label: &str| {
+        html! { button.small name=(name) value=(value) aria-label={ (locale.t(label)) ": " (user.name()) } { (locale.t(label)) } }
+    };
+    html! {
+        tr id=(user.id) {
+            th scope="row" { (people::link(ctx, user)) @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } } }
+            td.do { form method="post" action=(people::path(user)) data-send {
+                (ctx.hidden_fields())
+                input type="hidden" name="version" value=(user.version);
+                @if is_manager { (button("manages_team", "no", "team-unmake-manager")) } @else { (button("manages_team", "yes", "team-make-manager")) }
+                " " (button("team", "", "team-remove"))
+            } }
+        }
+    }
+}
+
+fn fields(ctx: &PageContext, team: Option<&Team>, places: &[Place], sent: Sent<'_>) -> Markup {
+    let (locale, draft, problem) = (
+        &ctx.locale,
+        Draft::new(ctx, sent),
+        sent.map(|(_, problem)| problem),
+    );
+    let now = team.map(|team| team.name.to_string()).unwrap_or_default();
+    let name = FormField {
+        name: "name",
+        label: locale.t("place-name"),
+        kind: "text",
+        value: draft.value("name", &now),
+        hint: draft.clash("name", &now, &now),
+        required: true,
+    };
+    let zones = zones(places)
+        .into_iter()
+        .map(|(id, name)| (id.to_string(), name));
+    html! {
+        (ctx.hidden_fields())
+        (error_summary(ctx, problem))
+        (name.show(ctx, problem))
+        (draft.shown("name", [now.as_str()]))
+        (allowances::rows(ctx, sent, team.map_or(&[], |team| &team.allowances)))
+        (checkboxes(ctx, draft, ("zones", "team-zones"), zones.collect(), &texts(team.iter().flat_map(|team| &team.zones))))
+    }
+}
+
+/// Saves the form, and goes to the team's page.
+async fn save(
+    admin_ctx: &AdminContext,
+    team: Option<&str>,
+    form: &Form,
+) -> Result<axum::response::Response, Failure> {
+    let mut wrong = Vec::new();
+    let allowances = allowances::parse_rows(form, &mut wrong).map(Some);
+    require_valid(wrong)?;
+    let request = TeamPatch {
+        name: Some(form.text("name")),
+        allowances,
+        zones: Some(Some(form.all("zones").to_vec())),
+    };
+    let (request, keyed) = (request.parse()?, form.write());
+    let (service, version) = (admin_ctx.ctx.service(), form.text("version").parse().ok());
+    let saved = write(|| service.save_team(&admin_ctx.admin, &keyed, team, &request, version))
+        .await
+        .0?;
+    Ok(redirect(
+        &format!("{PATH}/{}?done=saved", saved.value.id),
+        Vec::new(),
+    ))
+}
+
+pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
+    match save(&admin_ctx, None, &form).await {
+        Ok(response) => Ok(response),
+        Err(failure) => {
+            let problem = form_problem(failure, &admin_ctx.ctx, &form)?;
+            list_page(&admin_ctx, "", Some((&form, &problem))).await
+        }
+    }
+}
+
+/// The response to a form of a team's page, or that page with the form's problem.
+async fn finish(
+    admin_ctx: &AdminContext,
+    team: &str,
+    form: &Form,
+    result: Result<axum::response::Response, Failure>,
+) -> PageResult {
+    match result {
+        Ok(response) => Ok(response),
+        Err(failure) => {
+            let problem = form_problem(failure, &admin_ctx.ctx, form)?;
+            team_page(admin_ctx, team, None, Some((form, &problem))).await
+        }
+    }
+}
+
+pub(crate) async fn change(
+    admin_ctx: AdminContext,
+    Path(team): Path<String>,
+    form: Form,
+) -> PageResult {
+    finish(
+        &admin_ctx,
+        &team,
+        &form,
+        save(&admin_ctx, Some(&team), &form).await,
+    )
+    .await
+}
+
+pub(crate) async fn delete(
+    admin_ctx: AdminContext,
+    Path(team): Path<String>,
+    form: Form,
+) -> PageResult {
+    let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write());
+    let deleted = write(|| ctx.service().delete_team(admin, &keyed, &team))
+        .await
+        .0;
+    let result = deleted.map(|_| redirect(&format!("{PATH}?done=removed"), Vec::new()));
+    finish(&admin_ctx, &team, &form, result).await
+}
+
+pub(crate) async fn add_member(
+    admin_ctx: AdminContext,
+    Path(team): Path<String>,
+    form: Form,
+) -> PageResult {
+    let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write());
+    let added = async {
+        let found = read(|consistency| ctx.service().team(admin, consistency, &team))
+            .await?
+            .indexed
+            .value;
+        let address = picker::resolve(ctx, "user", &form.text("user")).await?;
+        let change = UserChange {
+            membership: MembershipRequest {
+                team: Some(Some(found.id.to_string())),
+                ..MembershipRequest::default()
+            },
+            ..UserChange::default()
+        };
+        let user = match write(|| {
+            ctx.service()
+                .change_user(admin, &keyed, &address, change.clone())
+        })
+        .await
+        .0
+        {
+            Err(Failure::NotFound("user")) => Err(Failure::field(
+                "/user",
+                "unknown_user",
+                "nobody has this address",
+            )),
+            user => user,
+        };
+        let with = [
+            ("name", people::name(ctx, &user?.value).into()),
+            ("value", found.name.to_string().into()),
+        ];
+        Ok(Notice::new(ctx.locale.t_with("person-team", &with)).at(
+            ctx,
+            &format!("{PATH}/{}", found.id),
+            "members",
+        ))
+    };
+    finish(&admin_ctx, &team, &form, added.await).await
+}

@@ -1,0 +1,268 @@
+//! The cards of a member's page about plan, team and passes, and the forms that give and remove a pass.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_api::{memberships::wire::pass::NewPass, problem::Problem};
+use mesto_booking::{
+    memberships::{
+        allowance::{Allowance, Unit},
+        charges::Source,
+        pass::Pass,
+    },
+    spaces::desk_kind::DeskKind,
+    statistics::Month,
+};
+use mesto_service::{Failure, accounts::directory::MemberDetails};
+
+use super::{
+    member::{change_form, page_of},
+    name, path, plan_name, plan_value, team_name, team_value,
+};
+use crate::{
+    PageError, PageResult,
+    admin::{
+        context::StaffContext,
+        form_problem,
+        inputs::{FormField, choice, require_valid},
+        memberships::allowances as fields,
+    },
+    memberships::{allowances, month_name, next_plan},
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        notice::Notice,
+    },
+};
+
+/// How many months ahead the form offers a change of plan.
+const MONTHS_AHEAD: usize = 12;
+
+pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) -> Markup {
+    let (locale, user, month) = (&ctx.locale, &member.user, &member.allowance);
+    let plans = member
+        .plans
+        .iter()
+        .map(|plan| (plan.id.to_string(), plan.name.to_string()));
+    let plans = std::iter::once((String::new(), locale.t("membership-no-plan"))).chain(plans);
+    let teams = member
+        .teams
+        .iter()
+        .map(|team| (team.id.to_string(), team.name.to_string()));
+    let teams = std::iter::once((String::new(), locale.t("team-no-team"))).chain(teams);
+    let months = std::iter::successors(Some(month.month.next()), |it| Some(it.next()));
+    let months = months
+        .take(MONTHS_AHEAD)
+        .map(|it: Month| (it.to_string(), month_name(locale, it)));
+    let length = |ms| locale.length(ms).into();
+    let is_manager = user.team.0.is_some_and(|it| it.is_manager);
+    let mut balances = month.balances.clone();
+    balances.retain(|it| !matches!(it.source, Source::Pass(_)));
+    html! {
+        section.card #membership {
+            h2 { (locale.t("membership")) }
+            @if can_change && !member.plans.is_empty() {
+                (change_form(ctx, user, &html! {
+                    (choice("plan", &locale.t("membership-plan"), plans.clone(), &plan_value(user)))
+                    button { (locale.t("membership-set")) }
+                }))
+            } @else { p { strong { (plan_name(ctx, &plan_value(user), &member.plans)) } } }
+            @if let (None, Some(plan)) = (user.plan.0, &month.plan) { p.hint { (locale.t_with("default-plan-applies", &[("plan", plan.name.to_string().into())])) } }
+            @if let Some(next) = next_plan(locale, month) {
+                @if can_change {
+                    (change_form(ctx, user, &html! { p { (next) } button.small name="next_plan/from" value="" { (locale.t("team-withdraw")) } }))
+                } @else { p { (next) } }
+            } @else if can_change && !member.plans.is_empty() { details #next-plan {
+                summary { (locale.t("next-plan")) "…" }
+                (change_form(ctx, user, &html! {
+                    (choice("next_plan/plan", &locale.t("next-plan-which"), plans, &plan_value(user)))
+                    (choice("next_plan/from", &locale.t("next-plan-from"), months, ""))
+                    button { (locale.t("next-plan-set")) }
+                }))
+            } }
+            @if can_change && !member.teams.is_empty() {
+                (change_form(ctx, user, &html! {
+                    (choice("team", &locale.t("team"), teams, &team_value(user)))
+                    button { (locale.t("team-set")) }
+                    input type="hidden" name="manages_team" value="no";
+                    label.check { input type="checkbox" name="manages_team" value="yes" checked[is_manager]; span { (locale.t("team-manages")) } }
+                }))
+            } @else if user.team().is_some() { p.user-text { (locale.t("team")) ": " (team_name(ctx, user.team(), &member.teams)) } }
+            (allowances::balances(locale, &balances))
+            dl.facts {
+                dt { (locale.t("person-this-month")) }
+                dd.who {
+                    @if let Some(left) = month.left_ms() { (locale.t_with("person-booked-and-left", &[("booked", length(month.booked_ms)), ("left", length(left))])) }
+                    @else { (locale.t_with("person-booked", &[("booked", length(month.booked_ms))])) }
+                    @if can_change { " · " a href={ "/admin/statement/" (user.id) } { (locale.t("statement")) } }
+                }
+                @for assigned in &member.desks {
+                    dt { (locale.t("person-desk")) }
+                    dd.who { (assigned.desk.label) ", " (assigned.space.details.name) }
+                }
+            }
+        }
+    }
+}
+
+/// Whether no allowance of the member's plan or team limits a kind of this pass, so that nothing spends it.
+fn is_idle(member: &MemberDetails, pass: &Pass) -> bool {
+    let limits = |kind| {
+        let monthly = member
+            .allowance
+            .balances
+            .iter()
+            .filter(|it| !matches!(it.source, Source::Pass(_)));
+        let of_kind = Vec::from_iter(
+            monthly
+                .map(|it| it.allowance)
+                .filter(|it| it.kinds.includes(kind)),
+        );
+        !of_kind.is_empty() && of_kind.iter().all(|it| it.amount.is_some())
+    };
+    !DeskKind::ALL
+        .into_iter()
+        .any(|kind| pass.allowance.kinds.includes(kind) && limits(kind))
+}
+
+pub(super) fn passes(
+    ctx: &PageContext,
+    member: &MemberDetails,
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
+    let (locale, action) = (&ctx.locale, format!("{}/passes", path(&member.user)));
+    let sent = sent.filter(|(form, _)| !form.all("unit").is_empty());
+    let usual = Allowance {
+        unit: Unit::Days,
+        amount: Some(1),
+        kinds: [DeskKind::Desk].into_iter().collect(),
+        overage: false,
+    };
+    let expiry = FormField {
+        name: "expires_on",
+        label: locale.t("pass-expires"),
+        kind: "date",
+        value: sent
+            .map(|(form, _)| form.text("expires_on"))
+            .unwrap_or_default(),
+        hint: None,
+        required: false,
+    };
+    html! {
+        section.card #passes {
+            h2 { (locale.t("passes")) }
+            @if !member.passes.is_empty() { ul.rows { @for pass in member.passes.iter().rev() { li id=(pass.id) {
+                @let what = allowances::describe(locale, &pass.allowance);
+                span {
+                    strong { (what) } br;
+                    span.fine {
+                        (locale.t_with("pass-used", &[("used", allowances::quantity(locale, pass.allowance.unit, pass.used).into())]))
+                        @if let Some(last) = pass.expires_on { ", " (locale.t_with("pass-until", &[("date", last.to_string().into())])) }
+                        @if pass.used == 0 && is_idle(member, pass) { ". " (locale.t("pass-idle")) }
+                    }
+                }
+                details {
+                    summary.grave { (locale.t("team-remove")) "…" }
+                    form method="post" action={ (action) "/" (pass.id) "/delete" } data-send {
+                        (ctx.hidden_fields())
+                        p.hint { (locale.t("pass-remove-why")) }
+                        button.small.danger { (locale.t("pass-remove")) }
+                    }
+                }
+            } } } }
+            details open[sent.is_some()] {
+                summary { (locale.t("pass-give")) "…" }
+                form.stack method="post" action=(action) data-send {
+                    (ctx.hidden_fields())
+                    div.allowance { (fields::terms(ctx, sent, "", (Some(&usual), false))) (expiry.show(ctx, sent.map(|(_, problem)| problem))) }
+                    p.hint { (locale.t("pass-hint")) }
+                    button { (locale.t("pass-give")) }
+                }
+            }
+        }
+    }
+}
+
+async fn details(staff_ctx: &StaffContext, user: &str) -> Result<MemberDetails, PageError> {
+    let StaffContext { ctx, staff, .. } = staff_ctx;
+    let found = read(|consistency| ctx.service().member_details(staff, consistency, user)).await;
+    Ok(found.map_err(super::hidden)?.indexed.value)
+}
+
+pub(crate) async fn give_pass(
+    staff_ctx: StaffContext,
+    Path(user): Path<String>,
+    form: Form,
+) -> PageResult {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
+    let member = details(&staff_ctx, &user).await?;
+    let given = async {
+        let mut wrong = Vec::new();
+        let terms = fields::parse(&form, "", &mut wrong);
+        require_valid(wrong)?;
+        let terms = terms
+            .ok_or_else(|| Failure::field("/kinds", "missing_field", "choose what it is for"))?;
+        let expires_on = form.optional("expires_on");
+        // A blank amount is unlimited, which is rarely meant for a pass that never ends.
+        if terms.amount.is_none() && expires_on.is_none() {
+            return Err(Failure::field(
+                "/amount",
+                "missing_field",
+                "give an amount or an expiry",
+            ));
+        }
+        let wanted = NewPass {
+            unit: terms.unit,
+            amount: terms.amount,
+            kinds: terms.kinds,
+            overage: None,
+            expires_on,
+        };
+        let (wanted, keyed) = (wanted.parse()?, form.write());
+        write(|| ctx.service().give_pass(staff, &keyed, &user, wanted))
+            .await
+            .0
+    };
+    match given.await {
+        Ok(pass) => {
+            let (pass, page) = (pass.value, path(&member.user));
+            let with = [
+                ("name", name(ctx, &member.user).into()),
+                (
+                    "value",
+                    allowances::describe(&ctx.locale, &pass.allowance).into(),
+                ),
+            ];
+            let mut text = ctx.locale.t_with("person-pass", &with);
+            if is_idle(&member, &pass) {
+                text = format!("{text} {}", ctx.locale.t("pass-idle"));
+            }
+            Ok(Notice::new(text)
+                .undo(format!("{page}/passes/{}/delete", pass.id), [])
+                .at(ctx, &page, "passes"))
+        }
+        Err(failure) => {
+            let problem = form_problem(failure, ctx, &form)?;
+            page_of(&staff_ctx, &user, Some((&form, &problem))).await
+        }
+    }
+}
+
+pub(crate) async fn remove_pass(
+    staff_ctx: StaffContext,
+    Path((user, pass)): Path<(String, String)>,
+    form: Form,
+) -> PageResult {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
+    let (member, keyed) = (details(&staff_ctx, &user).await?, form.write());
+    let pass = pass.parse().map_err(|_| Failure::NotFound("pass"))?;
+    let removed = write(|| ctx.service().remove_pass(staff, &keyed, &user, pass))
+        .await
+        .0;
+    removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    let text = ctx.locale.t_with(
+        "person-pass-removed",
+        &[("name", name(ctx, &member.user).into())],
+    );
+    Ok(Notice::new(text).at(ctx, &path(&member.user), "passes"))
+}

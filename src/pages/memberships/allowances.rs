@@ -1,0 +1,140 @@
+//! Allowances in words: their terms, their balances, and how much a booking would use.
+
+use maud::{Markup, html};
+use mesto_booking::{
+    instant::MINUTE_MS,
+    memberships::{
+        allowance::{Allowance, Kinds, Unit},
+        balance::{Balance, Use},
+        charges::Cover,
+    },
+};
+
+use super::{kind_name, month_name};
+use crate::shared::locale::Locale;
+
+/// Minutes or days, such as "2 h 30 min" or "3 days".
+pub(crate) fn quantity(locale: &Locale, unit: Unit, quantity: impl Into<u64>) -> String {
+    let quantity = quantity.into();
+    match unit {
+        Unit::Hours if quantity == 0 => format!("0\u{a0}{}", locale.t("length-hours")),
+        Unit::Hours => locale.length(quantity * MINUTE_MS),
+        Unit::Days => locale.t_with("allowance-days", &[("count", quantity.into())]),
+    }
+}
+
+/// An allowance's whole amount.
+pub(crate) fn amount(locale: &Locale, allowance: &Allowance) -> String {
+    let all = allowance.quantity();
+    all.map_or_else(
+        || locale.t("allowance-no-limit"),
+        |all| quantity(locale, allowance.unit, all),
+    )
+}
+
+pub(crate) fn kinds(locale: &Locale, kinds: Kinds) -> String {
+    let names = Vec::from_iter(kinds.listed().map(|kind| kind_name(locale, kind)));
+    if names.is_empty() {
+        locale.t("allowance-everything")
+    } else {
+        names.join(" + ")
+    }
+}
+
+/// Such as "Desks: 10 days, then overage".
+pub(crate) fn describe(locale: &Locale, allowance: &Allowance) -> String {
+    let id = if allowance.overage {
+        "allowance-with-overage"
+    } else {
+        "allowance-without-overage"
+    };
+    locale.t_with(
+        id,
+        &[
+            ("kinds", kinds(locale, allowance.kinds).into()),
+            ("amount", amount(locale, allowance).into()),
+        ],
+    )
+}
+
+/// Such as "4 days of 10 days left".
+pub(crate) fn left(locale: &Locale, balance: &Balance) -> String {
+    let unit = balance.allowance.unit;
+    match balance.left() {
+        Some(left) => locale.t_with(
+            "allowance-left",
+            &[
+                ("left", quantity(locale, unit, left).into()),
+                ("total", amount(locale, &balance.allowance).into()),
+            ],
+        ),
+        None => locale.t_with(
+            "allowance-used",
+            &[("used", quantity(locale, unit, balance.used).into())],
+        ),
+    }
+}
+
+pub(crate) fn overage_tag(locale: &Locale, unit: Unit, overage: impl Into<u64>) -> Markup {
+    let overage = overage.into();
+    html! {
+        @if overage > 0 {
+            span.tag.bad { (locale.t_with("allowance-over", &[("amount", quantity(locale, unit, overage).into())])) }
+        }
+    }
+}
+
+/// Each allowance with a bar of what is left.
+pub(crate) fn balances(locale: &Locale, balances: &[Balance]) -> Markup {
+    html! {
+        @if !balances.is_empty() { ul.balances { @for balance in balances {
+            @let (allowance, name) = (&balance.allowance, kinds(locale, balance.allowance.kinds));
+            li data-source=(balance.source.name()) {
+                span {
+                    strong { (name) } " " span.fine { (locale.t(&format!("allowance-of-{}", balance.source.name())))
+                    @if let Some(last) = balance.expires_on { ", " (locale.t_with("pass-until", &[("date", locale.short_date(last).into())])) } }
+                }
+                span { (left(locale, balance)) " " (overage_tag(locale, allowance.unit, balance.overage)) }
+                @if let (Some(left), Some(all @ 1..)) = (balance.left(), allowance.quantity()) {
+                    meter max=(all) value=(left) aria-label=(name) {}
+                }
+            }
+        } } }
+    }
+}
+
+pub(crate) fn has_overage(uses: &[Use]) -> bool {
+    uses.iter().any(|it| it.cover != Cover::Included)
+}
+
+/// The share of each allowance that a booking would take, and the rest. Overage is a warning.
+pub(crate) fn uses(locale: &Locale, uses: &[Use]) -> Markup {
+    let sentence = |used: &Use| {
+        let unit = used.after.allowance.unit;
+        let left = used.after.left().map(|left| quantity(locale, unit, left));
+        let id = match (used.cover, &left) {
+            (Cover::Included, Some(_)) => "allowance-uses",
+            (Cover::Included, None) => "allowance-uses-unlimited",
+            (Cover::Overage | Cover::Excess, _) => "allowance-uses-overage",
+        };
+        locale.t_with(
+            id,
+            &[
+                ("amount", quantity(locale, unit, used.quantity).into()),
+                (
+                    "source",
+                    locale
+                        .t(&format!("allowance-of-{}", used.after.source.name()))
+                        .into(),
+                ),
+                ("month", month_name(locale, used.month).into()),
+                ("left", left.unwrap_or_default().into()),
+            ],
+        )
+    };
+    html! {
+        @if !uses.is_empty() {
+            div.banner.uses.overage[has_overage(uses)] #uses { div { @for used in uses { p { (sentence(used)) } } } }
+        }
+    }
+}

@@ -1,0 +1,263 @@
+//! The team page: invitations to the visitor, the team's allowances, and for a manager its members and bookings.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_api::problem::{Code, Problem};
+use mesto_booking::{
+    accounts::account::User,
+    ids::TeamInvitationId,
+    memberships::team::TeamInvitation,
+    statistics::Month,
+    text::{Email, Name},
+};
+use mesto_service::{
+    Consistency, Failure,
+    bookings::booking::ShownBooking,
+    memberships::my_team::{MyTeam, TeamMember},
+    text,
+};
+
+use super::{allowances, booked_kinds, month_links};
+use crate::{
+    PageError, PageResult,
+    shared::{
+        calls::{all_spaces, read, write},
+        context::PageContext,
+        form::Form,
+        input::{Input, alert},
+        layout::{NavItem, Page},
+        links,
+        notice::Notice,
+        table::pager,
+    },
+};
+
+pub(crate) const PATH: &str = "/team";
+const BOOKINGS_PER_PAGE: usize = 50;
+
+pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
+    page(&ctx, &query.unwrap_or_default(), None).await
+}
+
+async fn page(ctx: &PageContext, query: &str, sent: Option<(&Form, &Problem)>) -> PageResult {
+    let (caller, service, locale) = (ctx.member()?.caller, ctx.service(), &ctx.locale);
+    let month: Option<Month> = links::parameter(query, "month").and_then(|it| it.parse().ok());
+    let found = read(|consistency| service.my_team(&caller, consistency, month)).await?;
+    let invitations = service
+        .my_team_invitations(&caller, Consistency::LOCAL)
+        .await?
+        .value;
+    let mine = found.indexed.value.as_ref();
+    let managed = match mine.filter(|it| it.is_manager) {
+        Some(mine) => Some(managed(ctx, mine, query, sent).await?),
+        None => None,
+    };
+    let title = mine.map_or_else(|| locale.t("team"), |it| it.team.name.to_string());
+    let main = html! {
+        div.page-head { h1.user-text { (title) } @if let Some(mine) = mine { (month_links(locale, PATH, mine.month)) } }
+        (alert(ctx, sent.map(|(_, problem)| problem).filter(|it| it.code() != Code::InvalidFields)))
+        div.team {
+            @for (invitation, team) in &invitations { (invitation_card(ctx, invitation, team)) }
+            @if let Some(mine) = mine {
+                section.card {
+                    h2 { (locale.t("allowances")) }
+                    @if mine.balances.is_empty() { p { (locale.t("team-no-allowances")) } }
+                    (allowances::balances(locale, &mine.balances))
+                }
+            } @else if invitations.is_empty() { p.lead { (locale.t("team-none")) } }
+            @if let Some(managed) = managed { (managed) }
+        }
+    };
+    let status = sent.map(|(_, problem)| problem.code().status());
+    let page = Page::new(title, NavItem::Bookings, main).at_index(found.indexed.index, found.stale);
+    Ok(page.status(status.unwrap_or_default()).show(ctx))
+}
+
+fn invitation_card(ctx: &PageContext, invitation: &TeamInvitation, team: &Name) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        section.card.invitation {
+            h2.user-text { (locale.t_with("team-invited", &[("team", team.to_string().into())])) }
+            p { (locale.t("team-invited-why")) }
+            form.actions method="post" action={ (PATH) "/invitations/" (invitation.id) "/accept" } data-send {
+                (ctx.hidden_fields())
+                button.main { (locale.t("team-accept")) }
+                button formaction={ (PATH) "/invitations/" (invitation.id) "/delete" } { (locale.t("team-decline")) }
+            }
+        }
+    }
+}
+
+/// The parts of the page that only a manager sees.
+async fn managed(
+    ctx: &PageContext,
+    mine: &MyTeam,
+    query: &str,
+    sent: Option<(&Form, &Problem)>,
+) -> Result<Markup, PageError> {
+    let (caller, locale) = (ctx.member()?.caller, &ctx.locale);
+    let bookings = ctx
+        .service()
+        .team_bookings(&caller, Consistency::LOCAL, Some(mine.month));
+    let bookings = bookings.await?.value;
+    let mut spaces = all_spaces(ctx).await?.indexed.value;
+    spaces.retain(|it| !it.is_archived());
+    let offset = links::parameter(query, "offset").and_then(|it| it.parse::<u32>().ok());
+    let offset = offset.map_or(0, |it| it as usize);
+    let url = links::with_query(PATH, [("month", mine.month.to_string())]);
+    let email = Input {
+        name: "email",
+        label: locale.t("email"),
+        kind: "email",
+        complete: "off",
+        value: sent.map(|(form, _)| form.text("email")).unwrap_or_default(),
+        hint: Some(locale.t("team-invite-hint")),
+        required: true,
+    };
+    Ok(html! {
+        section.card #members {
+            div.page-head {
+                h2 { (locale.t("team-members")) }
+                p.links { @for space in &spaces {
+                    a.button.small href={ "/spaces/" (space.details.slug) "/for-team" } {
+                        (locale.t("book-for")) @if spaces.len() > 1 { ": " (space.details.name) }
+                    }
+                } }
+            }
+            ul.rows { @for member in &mine.members { (member_row(ctx, member)) } }
+        }
+        section.card #invite {
+            h2 { (locale.t("team-invite")) }
+            @if !mine.invitations.is_empty() { ul.rows { @for invitation in &mine.invitations { li {
+                span.user-text { (invitation.email) " " span.tag { (locale.t("team-invitation-open")) } }
+                form method="post" action={ (PATH) "/invitations/" (invitation.id) "/delete" } data-send {
+                    (ctx.hidden_fields())
+                    button.small aria-label={ (locale.t("team-withdraw")) ": " (invitation.email) } { (locale.t("team-withdraw")) }
+                }
+            } } } }
+            form.stack method="post" action={ (PATH) "/invitations" } data-send {
+                (ctx.hidden_fields())
+                (email.show_at(ctx, sent.map(|(_, problem)| problem), false))
+                button { (locale.t("team-invite-send")) }
+            }
+        }
+        section.card #bookings {
+            h2 { (locale.t("admin-bookings")) }
+            @if bookings.is_empty() { p { (locale.t("usage-none")) } } @else {
+                ul.rows { @for (user, shown) in bookings.iter().skip(offset).take(BOOKINGS_PER_PAGE) { (booking_row(ctx, user, shown)) } }
+                (pager(ctx, &url, offset, BOOKINGS_PER_PAGE, bookings.len()))
+            }
+        }
+    })
+}
+
+fn member_row(
+    ctx: &PageContext,
+    TeamMember {
+        user,
+        used,
+        charged,
+    }: &TeamMember,
+) -> Markup {
+    let (locale, is_manager) = (&ctx.locale, user.team.0.is_some_and(|it| it.is_manager));
+    html! {
+        li id=(user.id) {
+            span {
+                strong.user-text { (user.name()) } @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
+                br; span.fine { (booked_kinds(locale, used)) }
+            }
+            span { @for line in charged { div {
+                (allowances::kinds(locale, line.key.kinds)) ": " (allowances::quantity(locale, line.key.unit, line.used))
+                " " (allowances::overage_tag(locale, line.key.unit, line.overage))
+            } } }
+            @if !is_manager { details {
+                summary.grave { (locale.t("team-remove")) "…" }
+                form method="post" action={ (PATH) "/members/" (user.id) "/remove" } data-send {
+                    (ctx.hidden_fields())
+                    p.hint { (locale.t("team-remove-why")) }
+                    button.small.danger { (locale.t_with("team-remove-name", &[("name", user.name().to_owned().into())])) }
+                }
+            } }
+        }
+    }
+}
+
+fn booking_row(ctx: &PageContext, user: &User, shown: &ShownBooking) -> Markup {
+    let (details, booking) = (&shown.details, &shown.details.booking);
+    html! {
+        li {
+            span { strong.user-text { (user.name()) } ", " (details.desk_label)
+                @if booking.is_guest() { " " span.tag { (ctx.locale.t("guest")) } }
+                @if booking.released_at.is_some() { " " span.tag.bad { (ctx.locale.t("kind-no-show")) } }
+            }
+            span { (ctx.interval(booking.interval, &details.time_zone)) }
+        }
+    }
+}
+
+/// Goes back to the page with a message, or shows a refusal on it.
+async fn finish(ctx: &PageContext, form: &Form, result: Result<String, Failure>) -> PageResult {
+    match result {
+        Ok(text) => Ok(Notice::new(text).at(ctx, PATH, "")),
+        Err(failure @ (Failure::Refused(_) | Failure::Fields(_))) => {
+            page(ctx, "", Some((form, &failure.into()))).await
+        }
+        Err(failure) => Err(PageError::of_form(failure, ctx, form)),
+    }
+}
+
+fn invitation_id(id: &str) -> Result<TeamInvitationId, Failure> {
+    id.parse().map_err(|_| Failure::NotFound("invitation"))
+}
+
+pub(crate) async fn invite(ctx: PageContext, form: Form) -> PageResult {
+    let (caller, keyed) = (ctx.member()?.caller, form.write());
+    let invited = async {
+        let email: Email = text::parse(&form.text("email"))
+            .map_err(|error| Failure::Fields(vec![error.at("/email")]))?;
+        write(|| ctx.service().invite_to_team(&caller, &keyed, email.clone()))
+            .await
+            .0?;
+        Ok(ctx
+            .locale
+            .t_with("team-invite-sent", &[("email", email.to_string().into())]))
+    };
+    finish(&ctx, &form, invited.await).await
+}
+
+pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    let (caller, keyed, id) = (ctx.member()?.caller, form.write(), invitation_id(&id)?);
+    let accepted = write(|| ctx.service().accept_team_invitation(&caller, &keyed, id))
+        .await
+        .0;
+    finish(&ctx, &form, accepted.map(|_| ctx.locale.t("team-joined"))).await
+}
+
+pub(crate) async fn delete_invitation(
+    ctx: PageContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
+    let (caller, keyed, id) = (ctx.member()?.caller, form.write(), invitation_id(&id)?);
+    let deleted = write(|| ctx.service().delete_team_invitation(&caller, &keyed, id))
+        .await
+        .0;
+    finish(
+        &ctx,
+        &form,
+        deleted.map(|_| ctx.locale.t("team-invitation-gone")),
+    )
+    .await
+}
+
+pub(crate) async fn remove_member(
+    ctx: PageContext,
+    Path(user): Path<String>,
+    form: Form,
+) -> PageResult {
+    let (caller, keyed) = (ctx.member()?.caller, form.write());
+    let removed = write(|| ctx.service().remove_from_team(&caller, &keyed, &user))
+        .await
+        .0;
+    finish(&ctx, &form, removed.map(|_| ctx.locale.t("team-removed"))).await
+}

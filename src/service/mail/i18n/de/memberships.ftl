@@ -1,0 +1,28 @@
+## Teams, passes and overage
+
+row-overage = Kontingent
+booking-overage = Dieser Tag geht über Ihr Kontingent hinaus. Der Rest zählt als Mehrverbrauch.
+team-invitation-subject = Eine Einladung in ein Team bei { $brand }
+team-invitation =
+    Sie sind in das Team { $team } bei { $brand } eingeladen. Melden Sie sich mit dieser Adresse an oder legen Sie damit ein Konto an, und antworten Sie innerhalb von 14 Tagen:
+
+    { $link }
+
+    Wenn Sie diese E-Mail nicht erwartet haben, können Sie sie ignorieren.
+team-invitation-action = Einladung ansehen
+pass-given-subject = Sie haben einen neuen Pass für { $brand }
+pass-given =
+    Sie haben einen neuen Pass: { $pass }. Er wird verwendet, wenn Sie mehr buchen, als Ihr Tarif und Ihr Team abdecken. So viel ist übrig:
+
+    { $link }
+pass-given-action = Restguthaben ansehen
+pass-days = { $count ->
+    [one] { $count } Tag
+    *[other] { $count } Tage
+    }
+pass-hours = { $count ->
+    [one] { $count } Stunde
+    *[other] { $count } Stunden
+    }
+pass-unlimited = unbegrenzt
+pass-until = gültig bis { $date }

@@ -1,0 +1,28 @@
+## Teams, passes and overage
+
+row-overage = Allowance
+booking-overage = This day goes beyond your allowance. The rest is counted as overage.
+team-invitation-subject = An invitation to a team at { $brand }
+team-invitation =
+    You are invited to join the team { $team } at { $brand }. Sign in with this address, or create an account with it, and answer within 14 days:
+
+    { $link }
+
+    If you did not expect this email, you can ignore it.
+team-invitation-action = See the invitation
+pass-given-subject = You have a new pass for { $brand }
+pass-given =
+    You have a new pass: { $pass }. It is used when you book more than your plan and your team cover. See what is left:
+
+    { $link }
+pass-given-action = See what is left
+pass-days = { $count ->
+    [one] { $count } day
+    *[other] { $count } days
+    }
+pass-hours = { $count ->
+    [one] { $count } hour
+    *[other] { $count } hours
+    }
+pass-unlimited = unlimited
+pass-until = valid until { $date }

@@ -1,0 +1,30 @@
+## Teams, passes and overage
+
+row-overage = Cupo
+booking-overage = Este día supera su cupo. El resto cuenta como exceso.
+team-invitation-subject = Una invitación a un equipo en { $brand }
+team-invitation =
+    Le han invitado al equipo { $team } en { $brand }. Inicie sesión con esta dirección, o cree una cuenta con ella, y responda en un plazo de 14 días:
+
+    { $link }
+
+    Si no esperaba este correo, puede ignorarlo.
+team-invitation-action = Ver la invitación
+pass-given-subject = Tiene un nuevo bono para { $brand }
+pass-given =
+    Tiene un nuevo bono: { $pass }. Se usa cuando reserva más de lo que cubren su plan y su equipo. Vea cuánto le queda:
+
+    { $link }
+pass-given-action = Ver cuánto queda
+pass-days = { $count ->
+    [one] { $count } día
+    [many] { $count } días
+    *[other] { $count } días
+    }
+pass-hours = { $count ->
+    [one] { $count } hora
+    [many] { $count } horas
+    *[other] { $count } horas
+    }
+pass-unlimited = sin límite
+pass-until = válido hasta el { $date }

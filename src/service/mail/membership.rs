@@ -1,0 +1,109 @@
+//! Emails about memberships: an invitation to a team, and a pass that staff have given.
+
+use mesto_booking::{
+    accounts::identity::Identity,
+    ids::UserId,
+    ledger::{Event, EventKind},
+    mail::MAX_AGE_MS,
+    memberships::pass::Pass,
+    query,
+    settings::Language,
+    text::{self, Name},
+};
+
+use super::{Email, TokenEmail, i18n::Texts};
+use crate::ReadView;
+
+#[derive(Debug, Clone)]
+pub(super) struct MembershipEmail {
+    /// The recipient's account, or the manager who invited the address.
+    pub(super) user: UserId,
+    pub(super) to: text::Email,
+    pub(super) is_verified: bool,
+    pub(super) language: Language,
+    topic: Topic,
+}
+
+#[derive(Debug, Clone)]
+enum Topic {
+    /// It quotes only the team's name, which an administrator chose, because the address may be anybody's.
+    TeamInvitation(Name),
+    Pass(Pass),
+}
+
+impl MembershipEmail {
+    /// The email that an event calls for, while its invitation or pass is there.
+    pub(super) fn of(view: &ReadView<'_>, event: &Event) -> Option<Self> {
+        let (user, to, topic) = match event.kind {
+            EventKind::Identity(Identity::TeamInvitationMade { team, invitation }) => {
+                let invitation = query::team_invitation(view.store, invitation)
+                    .filter(|it| it.is_open(view.store, view.now))?;
+                (
+                    invitation.invited_by,
+                    invitation.email,
+                    Topic::TeamInvitation(query::team(view.store, team)?.name),
+                )
+            }
+            EventKind::Identity(Identity::PassGiven { user, pass })
+                if view.now <= event.at.plus_ms(MAX_AGE_MS) =>
+            {
+                (
+                    user,
+                    query::user(view.store, user)?.email?,
+                    Topic::Pass(query::pass(view.store, user, pass)?),
+                )
+            }
+            _ => return None,
+        };
+        let account = query::user_by_email(view.store, &to);
+        let language = account
+            .as_ref()
+            .and_then(|it| query::preferences(view.store, it.id).language);
+        Some(Self {
+            user,
+            to,
+            // A manager can invite one address again and again, so invitations count towards the rate limit of unverified addresses.
+            is_verified: matches!(topic, Topic::Pass(_))
+                && account.is_some_and(|it| it.email_verified_at.is_some()),
+            language: language.unwrap_or_else(|| query::settings(view.store).language),
+            topic,
+        })
+    }
+
+    /// `frame` has the recipient, the id and the brand.
+    pub(super) fn render(&self, frame: &TokenEmail, public_url: &str) -> Email {
+        match &self.topic {
+            Topic::TeamInvitation(team) => frame.render_link(
+                "team-invitation",
+                public_url,
+                "/team",
+                &[("team", team.as_str())],
+            ),
+            Topic::Pass(pass) => {
+                let texts = Texts::of(self.language);
+                let unit = pass.allowance.unit.name();
+                let amount = match pass.allowance.amount {
+                    Some(amount) => {
+                        texts.format(&format!("pass-{unit}"), [("count", amount.into())])
+                    }
+                    None => texts.get("pass-unlimited"),
+                };
+                let kinds = pass
+                    .allowance
+                    .kinds
+                    .listed()
+                    .map(|it| texts.format("row-desk", [("kind", it.name().into())]));
+                let until = pass
+                    .expires_on
+                    .map(|it| texts.format("pass-until", [("date", texts.date(it).into())]));
+                let parts = Vec::from_iter([amount].into_iter().chain(kinds).chain(until));
+                frame.render_link(
+                    "pass-given",
+                    public_url,
+                    "/membership",
+                    &[("pass", &parts.join(", "))],
+                )
+            }
+        }
+    }
+}

@@ -1,0 +1,148 @@
+//! A member's plan and allowances in a month, and the time zone that says which month it is for them.
+
+use mesto_booking::{
+    ids::{MembershipPlanId, SpaceId, UserId},
+    instant::MINUTE_MS,
+    memberships::{
+        balance::{self, Balance},
+        plan::MembershipPlan,
+        settlement,
+        terms::NextPlan,
+    },
+    query,
+    spaces::{calendar::LocalDate, desk_kind::DeskKind, layout::Space},
+    statistics::Month,
+    text::{Name, TimeZoneName},
+};
+
+use crate::{
+    Caller, Consistency, Failure, Indexed, ReadView, Service, spaces::local_time::LocalTime,
+};
+
+/// A member's plan, and how much of it is booked in one month.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MemberMonth {
+    /// The plan of that month, which may be the default plan.
+    pub plan: Option<MembershipPlan>,
+    pub month: Month,
+    pub booked_ms: u64,
+    /// The allowances of plan, team and passes, in the order of charging.
+    pub balances: Vec<Balance>,
+    /// The name of the member's present team.
+    pub team: Option<Name>,
+    /// The month in which the plan changes, and the name of the plan from then on.
+    pub next_plan: Option<(Month, Option<Name>)>,
+}
+
+impl MemberMonth {
+    /// The time that is left under the plan's `hours_per_month`, or `None` if there is no such cap.
+    #[must_use]
+    pub fn left_ms(&self) -> Option<u64> {
+        self.plan.as_ref()?.left_ms(self.booked_ms)
+    }
+}
+
+impl Service {
+    /// The caller's plan and allowances in a month, by default the current one.
+    pub async fn allowance(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        month: Option<Month>,
+    ) -> Result<Indexed<MemberMonth>, Failure> {
+        let reader = |view: &ReadView<'_>| member_month(view, caller.user, month);
+        self.read_own(caller, consistency, reader).await
+    }
+}
+
+pub(crate) fn member_month(view: &ReadView<'_>, id: UserId, month: Option<Month>) -> MemberMonth {
+    let current = Month::of(today_for(view, id));
+    let month = month.unwrap_or(current);
+    let plan_of = |id: Option<MembershipPlanId>| query::membership_plan(view.store, id?);
+    let plan = if month < current {
+        plan_of(settlement::terms(view.store, id, month).plan)
+    } else {
+        query::plan_in_month(view.store, id, month)
+    };
+    let user = query::user(view.store, id);
+    let team = user
+        .as_ref()
+        .and_then(|it| query::team(view.store, it.team()?));
+    let named = |next: NextPlan| {
+        (
+            next.from,
+            query::plan_in_month(view.store, id, next.from).map(|it| it.name),
+        )
+    };
+    MemberMonth {
+        plan,
+        month,
+        booked_ms: query::booked_in_month_ms(view.store, id, month),
+        balances: balance::of_member(view.store, id, month),
+        team: team.map(|it| it.name),
+        next_plan: user.and_then(|it| it.next_plan.0).map(named),
+    }
+}
+
+/// The most time of a kind that a member can still book on a date; `None` if nothing limits it.
+pub(crate) fn time_that_fits_ms(
+    view: &ReadView<'_>,
+    user: UserId,
+    kind: DeskKind,
+    date: LocalDate,
+) -> Option<u64> {
+    let month = Month::of(date);
+    let capped =
+        query::plan_in_month(view.store, user, month).filter(|it| it.hours_per_month.is_some());
+    let under_cap =
+        capped.and_then(|plan| plan.left_ms(query::booked_in_month_ms(view.store, user, month)));
+    let minutes = balance::minutes_that_fit(view.store, user, kind, date);
+    under_cap
+        .into_iter()
+        .chain(minutes.map(|it| u64::from(it) * MINUTE_MS))
+        .min()
+}
+
+/// The time zone of the space where a member books.
+pub(crate) fn time_zone_for(view: &ReadView<'_>, user: UserId) -> TimeZoneName {
+    time_zone(
+        view,
+        home_space(view, user, query::plan_of_user(view.store, user).as_ref()),
+    )
+}
+
+pub(crate) fn today_for(view: &ReadView<'_>, user: UserId) -> LocalDate {
+    LocalTime::of(view.now, &time_zone_for(view, user)).date
+}
+
+/// The space where a member books: that of their latest booking, of their own desk, or the first of their plan.
+fn home_space(view: &ReadView<'_>, user: UserId, plan: Option<&MembershipPlan>) -> Option<Space> {
+    let in_use = |id: SpaceId| {
+        let is_in_plan = plan.is_none_or(|it| it.spaces.is_empty() || it.spaces.contains(&id));
+        query::space(view.store, id).filter(|space| is_in_plan && !space.is_archived())
+    };
+    let latest = query::bookings_of_user(view.store, user, None, None, 1, view.now).items;
+    let booked = latest.first().and_then(|booking| in_use(booking.space));
+    booked.or_else(|| {
+        let own = query::desks_of_owner(view.store, user);
+        let listed = plan
+            .into_iter()
+            .flat_map(|plan| plan.spaces.iter().copied());
+        own.iter()
+            .map(|desk| desk.space)
+            .chain(listed)
+            .find_map(in_use)
+    })
+}
+
+/// The time zone of a space, by default the oldest one.
+fn time_zone(view: &ReadView<'_>, space: Option<Space>) -> TimeZoneName {
+    let space = space.or_else(|| query::spaces_in_use(view.store, None, 1).items.pop());
+    let utc = || "UTC".parse().expect("UTC is the name of a zone");
+    space.map_or_else(utc, |space| space.details.time_zone)
+}
+
+/// The month that it is now in a space, by default the oldest one.
+pub(super) fn current_month(view: &ReadView<'_>, space: Option<Space>) -> Month {
+    Month::of(LocalTime::of(view.now, &time_zone(view, space)).date)
+}

@@ -1,0 +1,263 @@
+//! A team as its members and managers see it, and the invitations to it.
+
+use mesto_booking::{
+    accounts::account::User,
+    format::Since,
+    ids::{TeamInvitationId, UserId},
+    memberships::{
+        MembershipCommand,
+        balance::{self, Balance},
+        charges::Source,
+        month,
+        team::{Team, TeamInvitation},
+        terms::team_grant,
+    },
+    query::{self, BookingDetails},
+    statistics::Month,
+    text::{Email, Name},
+};
+
+use super::{
+    balances::today_for,
+    command,
+    statement::{Line, lines_of},
+    usage::Used,
+};
+use crate::{
+    Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
+    accounts::user_list::user_named,
+    bookings::booking::{ShownBooking, shown},
+    collation::sort_by_name,
+    rate_limiter::too_many,
+    write::outcome,
+};
+
+/// The caller's team in one month.
+#[derive(Debug, Clone)]
+pub struct MyTeam {
+    pub team: Team,
+    pub month: Month,
+    pub balances: Vec<Balance>,
+    pub is_manager: bool,
+    /// By name; empty unless the caller is a manager, as are the invitations.
+    pub members: Vec<TeamMember>,
+    pub invitations: Vec<TeamInvitation>,
+}
+
+#[derive(Debug, Clone)]
+pub struct TeamMember {
+    pub user: User,
+    /// The bookings in the month since the member joined.
+    pub used: Used,
+    /// The member's share of the team's allowances.
+    pub charged: Vec<Line>,
+}
+
+impl Service {
+    /// The caller's team in a month, by default the current one; `None` without a team.
+    pub async fn my_team(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        month: Option<Month>,
+    ) -> Result<Indexed<Option<MyTeam>>, Failure> {
+        let first = self.read_own(caller, consistency, |view| {
+            let team = query::team(view.store, query::user(view.store, caller.user)?.team()?)?;
+            let month = month.unwrap_or_else(|| Month::of(today_for(view, caller.user)));
+            let is_manager = query::managed_team(view.store, caller.actor()).is_some();
+            let allowances = team_grant(view.store, team.id, month)?.allowances;
+            let (mut users, mut invitations) = (Vec::new(), Vec::new());
+            if is_manager {
+                users = query::members_of_team(view.store, team.id);
+                invitations = query::invitations_of_team(view.store, team.id);
+                invitations.retain(|it| it.is_open(view.store, view.now));
+            }
+            let balances = balance::of_team(view.store, team.id, &allowances, month);
+            let members = Vec::new();
+            Some((
+                MyTeam {
+                    team,
+                    month,
+                    balances,
+                    is_manager,
+                    members,
+                    invitations,
+                },
+                users,
+            ))
+        });
+        let Indexed { value, index } = first.await?;
+        let Some((mut mine, mut users)) = value else {
+            return Ok(Indexed { value: None, index });
+        };
+        sort_by_name(&mut users, User::name);
+        for user in users {
+            let member = self.read_local(|view| {
+                let mut used = Used::default();
+                for booking in bookings_since_joining(view, &user, mine.month) {
+                    used.add(&booking, mine.month, view.now);
+                }
+                let mut charged = lines_of(view, user.id, mine.month).1;
+                charged.retain(|it| it.key.source == Source::Team(mine.team.id));
+                TeamMember {
+                    user,
+                    used,
+                    charged,
+                }
+            });
+            mine.members.push(member?.value);
+            tokio::task::yield_now().await;
+        }
+        Ok(Indexed {
+            value: Some(mine),
+            index,
+        })
+    }
+
+    /// The bookings of the caller's team in a month, by start, without titles and guests' names. Only for a manager.
+    pub async fn team_bookings(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        month: Option<Month>,
+    ) -> Result<Indexed<Vec<(User, ShownBooking)>>, Failure> {
+        let first = self.read_own(caller, consistency, |view| {
+            let team = query::managed_team(view.store, caller.actor())?;
+            let month = month.unwrap_or_else(|| Month::of(today_for(view, caller.user)));
+            Some((query::members_of_team(view.store, team), month))
+        });
+        let Indexed {
+            value: (users, month),
+            index,
+        } = first.await?.found_or(Failure::Forbidden)?;
+        let mut value = Vec::new();
+        for user in users {
+            self.read_local(|view| {
+                for booking in bookings_since_joining(view, &user, month) {
+                    let mut shown = shown(view, booking);
+                    shown.details = BookingDetails {
+                        title: None,
+                        guest: None,
+                        notice: None,
+                        ..shown.details
+                    };
+                    value.push((user.clone(), shown));
+                }
+            })?;
+            tokio::task::yield_now().await;
+        }
+        value.sort_by_key(|(_, it)| (it.details.booking.interval, it.details.booking.id));
+        Ok(Indexed { value, index })
+    }
+
+    /// The open invitations to the caller's address, with the names of their teams.
+    pub async fn my_team_invitations(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+    ) -> Result<Indexed<Vec<(TeamInvitation, Name)>>, Failure> {
+        self.read_own(caller, consistency, |view| {
+            let is_stranger = view.caller.is_some_and(|it| it.is_stranger);
+            let email = query::user(view.store, caller.user).and_then(|it| it.email);
+            let all = email
+                .filter(|_| !is_stranger)
+                .map(|it| query::team_invitations_to(view.store, &it));
+            let open = all
+                .into_iter()
+                .flatten()
+                .filter(|it| it.is_open(view.store, view.now));
+            open.filter_map(|it| query::team(view.store, it.team).map(|team| (it, team.name)))
+                .collect()
+        })
+        .await
+    }
+
+    /// Invites an address to the team that the caller manages, and emails it.
+    ///
+    /// # Errors
+    /// Fails if the caller manages no team, or has invited too many people lately.
+    pub async fn invite_to_team(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        email: Email,
+    ) -> Result<Indexed<TeamInvitation>, Failure> {
+        let key = caller.user.to_string();
+        let allowed = self
+            .team_invitations
+            .check(&key, self.now_ms())
+            .map_err(too_many);
+        let command = allowed.map(|()| {
+            command(MembershipCommand::InviteToTeam {
+                since: Since,
+                email,
+            })
+        });
+        let proposed = self
+            .propose_or_replay(caller.actor(), write, command)
+            .await?;
+        self.team_invitations.failed(&key, self.now_ms());
+        outcome!(proposed, TeamInvitation)
+    }
+
+    pub async fn accept_team_invitation(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        invitation: TeamInvitationId,
+    ) -> Result<Indexed<User>, Failure> {
+        let command = command(MembershipCommand::AcceptTeamInvitation {
+            since: Since,
+            invitation,
+        });
+        let proposed = self.propose(caller.actor(), write, command).await?;
+        outcome!(proposed, User)
+    }
+
+    /// Declines an invitation to the caller, or withdraws one of the team that the caller manages.
+    pub async fn delete_team_invitation(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        invitation: TeamInvitationId,
+    ) -> Result<u64, Failure> {
+        let command = command(MembershipCommand::DeleteTeamInvitation {
+            since: Since,
+            invitation,
+        });
+        Ok(self.propose(caller.actor(), write, command).await?.index)
+    }
+
+    /// Removes a member, named by id or email, from the team that the caller manages.
+    pub async fn remove_from_team(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        name: &str,
+    ) -> Result<u64, Failure> {
+        // An unknown address gets the same refusal as an account outside the team.
+        let user = |view: &ReadView<'_>| user_named(view, name).map_or(UserId::NOBODY, |it| it.id);
+        let user = self
+            .read_own(caller, Consistency::Linearizable, user)
+            .await?
+            .value;
+        let command = command(MembershipCommand::RemoveFromTeam { since: Since, user });
+        Ok(self.propose(caller.actor(), write, command).await?.index)
+    }
+}
+
+fn bookings_since_joining(
+    view: &ReadView<'_>,
+    user: &User,
+    month: Month,
+) -> Vec<mesto_booking::bookings::booking::Booking> {
+    let mut all = month::bookings(view.store, user.id, month);
+    all.retain(|it| {
+        user.team
+            .0
+            .is_some_and(|own| it.interval.ends() > own.joined_at)
+    });
+    all.iter()
+        .filter_map(|it| query::booking(view.store, it.id))
+        .collect()
+}

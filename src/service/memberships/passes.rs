@@ -1,0 +1,88 @@
+//! Passes: staff give, list and remove them.
+
+use mesto_booking::{
+    format::Since,
+    ids::PassId,
+    memberships::{MembershipCommand, allowance::Allowance, pass::Pass},
+    query,
+    spaces::calendar::LocalDate,
+};
+
+use super::{balances::today_for, command};
+use crate::{
+    Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
+    accounts::{directory::member_named, user_list::check_recipient},
+    write::outcome,
+};
+
+impl Service {
+    /// The passes of a user, who is named by id or email; oldest first.
+    pub async fn passes(
+        &self,
+        staff: &Staff,
+        consistency: Consistency,
+        user: &str,
+    ) -> Result<Indexed<Vec<Pass>>, Failure> {
+        let reader =
+            |view: &ReadView<'_>| Ok(query::passes(view.store, member_named(view, user)?.id));
+        self.read(staff, consistency, reader).await?.transpose()
+    }
+
+    /// Gives a pass to a user, who is named by id or email.
+    ///
+    /// # Errors
+    /// Fails if there is no such user, or the pass has expired where the user books.
+    pub async fn give_pass(
+        &self,
+        staff: &Staff,
+        write: &Write,
+        name: &str,
+        (allowance, expires_on): (Allowance, Option<LocalDate>),
+    ) -> Result<Indexed<Pass>, Failure> {
+        let prepared = self.read(staff, Consistency::Linearizable, |view| {
+            let user = member_named(view, name)?;
+            check_recipient(view, name, &user)?;
+            if expires_on.is_some_and(|last| last < today_for(view, user.id)) {
+                return Err(Failure::field(
+                    "/expires_on",
+                    "out_of_range",
+                    "that date has passed",
+                ));
+            }
+            Ok(command(MembershipCommand::GivePass {
+                since: Since,
+                user: user.id,
+                allowance,
+                expires_on,
+            }))
+        });
+        let command = prepared.await?.value;
+        let proposed = self
+            .propose_or_replay(staff.actor(), write, command)
+            .await?;
+        outcome!(proposed, Pass)
+    }
+
+    /// Takes a pass away. The bookings that it covers stay covered.
+    pub async fn remove_pass(
+        &self,
+        staff: &Staff,
+        write: &Write,
+        name: &str,
+        pass: PassId,
+    ) -> Result<u64, Failure> {
+        let prepared = self.read(staff, Consistency::Linearizable, |view| {
+            let user = member_named(view, name)?.id;
+            Ok(command(MembershipCommand::RemovePass {
+                since: Since,
+                user,
+                pass,
+            }))
+        });
+        let command = prepared.await?.value;
+        Ok(self
+            .propose_or_replay(staff.actor(), write, command)
+            .await?
+            .index)
+    }
+}

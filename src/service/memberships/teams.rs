@@ -1,0 +1,219 @@
+//! Teams, as administrators manage them, and a user's team and next plan.
+
+use mesto_booking::{
+    format::Since,
+    ids::{UserId, ZoneId},
+    memberships::{
+        MembershipCommand,
+        month::in_utc,
+        team::{Team, TeamChange},
+        terms::{MembershipChange, NextPlan},
+    },
+    query,
+    spaces::layout::Hall,
+    statistics::Month,
+};
+
+use super::{
+    balances::time_zone_for,
+    command,
+    plans::{ids, places, plan_named},
+};
+use crate::{
+    Admin, Consistency, Failure, Indexed, ReadView, Service, Write, spaces::names::zones_named,
+    text, write::outcome,
+};
+
+const NO_TEAM: Failure = Failure::NotFound("team");
+
+/// Changes to a team, with its zones as the client named them.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct TeamRequest {
+    /// Everything but the zones.
+    pub change: TeamChange,
+    /// Ids, names or kinds of zones.
+    pub zones: Option<Vec<String>>,
+}
+
+/// A change of a user's team and next plan, which are named by id or name. A `None` leaves its field unchanged.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct MembershipRequest {
+    pub team: Option<Option<String>>,
+    pub manages_team: Option<bool>,
+    /// The plan, or none, and its first month.
+    pub next_plan: Option<Option<(Option<String>, Month)>>,
+}
+
+impl Service {
+    /// All teams, oldest first.
+    pub async fn teams(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+    ) -> Result<Indexed<Vec<Team>>, Failure> {
+        self.read_as_admin_at(admin, consistency, |view| query::teams(view.store))
+            .await
+    }
+
+    /// A team, by id or name.
+    pub async fn team(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        name: &str,
+    ) -> Result<Indexed<Team>, Failure> {
+        let indexed = self.read_as_admin_at(admin, consistency, |view| team_named(view, name));
+        indexed.await?.found_or(NO_TEAM)
+    }
+
+    /// Creates a team, or changes the one with this id or name.
+    ///
+    /// # Errors
+    /// Fails if the team or a zone is unknown, the name is taken, or the team has another version.
+    pub async fn save_team(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: Option<&str>,
+        request: &TeamRequest,
+        expected_version: Option<u32>,
+    ) -> Result<Indexed<Team>, Failure> {
+        let prepared = self.read_as_admin(admin, |view| {
+            let old = name
+                .map(|name| team_named(view, name).ok_or(NO_TEAM))
+                .transpose()?;
+            Ok(command(MembershipCommand::SaveTeam {
+                since: Since,
+                team: old.as_ref().map(|old| old.id),
+                change: resolve(view, request, old.as_ref())?,
+                expected_version,
+            }))
+        });
+        let command = prepared.await?.value;
+        let proposed = self
+            .propose_or_replay(admin.actor(), write, command)
+            .await?;
+        outcome!(proposed, Team)
+    }
+
+    /// Deletes a team, by id or name.
+    ///
+    /// # Errors
+    /// Fails if there is no such team, or it has members.
+    pub async fn delete_team(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        name: &str,
+    ) -> Result<u64, Failure> {
+        let team = self.team(admin, Consistency::Linearizable, name).await;
+        let command = team.map(|it| {
+            command(MembershipCommand::DeleteTeam {
+                since: Since,
+                team: it.value.id,
+            })
+        });
+        Ok(self
+            .propose_or_replay(admin.actor(), write, command)
+            .await?
+            .index)
+    }
+}
+
+pub(crate) fn team_named(view: &ReadView<'_>, name: &str) -> Option<Team> {
+    let by_id = name.trim().parse().ok();
+    by_id
+        .and_then(|id| query::team(view.store, id))
+        .or_else(|| {
+            let teams = query::teams(view.store);
+            let named = text::named(name, teams.iter().map(|team| (team.name.as_str(), team)));
+            named.first().copied().cloned()
+        })
+}
+
+/// Turns names into ids. A zone that the team already lists is kept, even if it has been removed.
+fn resolve(
+    view: &ReadView<'_>,
+    request: &TeamRequest,
+    old: Option<&Team>,
+) -> Result<TeamChange, Failure> {
+    let mut change = request.change.clone();
+    // `apply` compares bytes, so a name that equals another team's gets that spelling.
+    let same = change
+        .name
+        .as_ref()
+        .and_then(|name| team_named(view, name.as_str()));
+    if let Some(other) = same.filter(|it| Some(it.id) != old.map(|old| old.id)) {
+        change.name = Some(other.name);
+    }
+    if let Some(names) = &request.zones {
+        let halls: Vec<Hall> = places(view)
+            .into_iter()
+            .flat_map(|(_, halls)| halls)
+            .collect();
+        let find = |name: &str| {
+            let is_listed = |id: &ZoneId| old.is_some_and(|old| old.zones.contains(id));
+            let listed = name.parse().ok().filter(is_listed);
+            listed.map_or_else(|| zones_named(&halls, name), |id| vec![id])
+        };
+        change.zones = Some(ids(
+            names,
+            "/zones",
+            "no zone has this id, name or kind",
+            find,
+        )?);
+    }
+    Ok(change)
+}
+
+impl MembershipRequest {
+    pub(crate) fn resolve(
+        &self,
+        view: &ReadView<'_>,
+        user: UserId,
+    ) -> Result<MembershipChange, Failure> {
+        let team = |name: &String| {
+            let why = "no team has this id or name; send null for no team";
+            let found = team_named(view, name).map(|team| team.id);
+            found.ok_or_else(|| Failure::field("/team", "unknown_value", why))
+        };
+        let plan = |name: &String| {
+            let why = "no membership plan has this id or name; send null for no plan";
+            let found = plan_named(view, name).map(|plan| plan.id);
+            found.ok_or_else(|| Failure::field("/next_plan/plan", "unknown_value", why))
+        };
+        let next_plan = |(name, from): &(Option<String>, Month)| {
+            let why = "it must be the first of a month that has not begun";
+            let starts_at = first_moment(view, user, *from).filter(|at| *at > view.now);
+            Ok::<_, Failure>(NextPlan {
+                plan: name.as_ref().map(plan).transpose()?,
+                from: *from,
+                starts_at: starts_at
+                    .ok_or_else(|| Failure::field("/next_plan/from", "out_of_range", why))?,
+            })
+        };
+        Ok(MembershipChange {
+            team: self
+                .team
+                .as_ref()
+                .map(|it| it.as_ref().map(team).transpose())
+                .transpose()?,
+            manages_team: self.manages_team,
+            next_plan: self
+                .next_plan
+                .as_ref()
+                .map(|it| it.as_ref().map(next_plan).transpose())
+                .transpose()?,
+        })
+    }
+}
+
+/// When a month begins where a user books.
+fn first_moment(view: &ReadView<'_>, user: UserId, month: Month) -> Option<mesto_booking::Instant> {
+    let in_utc =
+        jiff::Timestamp::from_millisecond(in_utc(month)?.starts().as_ms().try_into().ok()?).ok()?;
+    let midnight = jiff::tz::TimeZone::UTC.to_datetime(in_utc);
+    let local = midnight.in_tz(time_zone_for(view, user).as_str()).ok()?;
+    let ms = local.timestamp().as_millisecond().try_into().ok()?;
+    Some(mesto_booking::Instant::from_ms(ms))
+}
