@@ -52,7 +52,7 @@ pub(super) fn csv(today: Date, members: &[Member], desks: &[String], rooms: &[&s
         let mut people: Vec<&Member> = members.iter().collect();
         people.sort_by_cached_key(|it| {
             random.random_range(0..100)
-                + if it.plan == super::members::PLANS[0].0 {
+                + if it.plan == super::members::SMALL_PLAN {
                     30
                 } else {
                     0

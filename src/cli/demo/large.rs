@@ -1,4 +1,4 @@
-//! The large example: a space of a real size, with 300 members, 200 desks, rooms, a year of bookings and a busy today.
+//! The large example: a space of a real size, with 300 members, 200 desks, rooms, teams, a year of bookings and a busy today.
 //!
 //! Nobody can sign in as one of its members: they have no password, or a random one that is not kept.
 
@@ -6,7 +6,7 @@ use anyhow::{Context as _, ensure};
 use jiff::{Timestamp, Zoned};
 use serde_json::{Value, json};
 
-use super::{ADMIN, bookings, label, members, row, wall, zone};
+use super::{ADMIN, bookings, label, members, memberships, row, wall, zone};
 use crate::cli::{Client, ClientError, Method, client::new_key};
 
 pub const SPACE: &str = "foundry";
@@ -58,16 +58,7 @@ pub async fn fill(client: &Client, scale: usize) -> anyhow::Result<Vec<String>> 
     let space = client
         .expect(Method::PUT, &path, Some(&space(&now, scale)))
         .await?;
-    for (name, hours) in members::PLANS {
-        let plan = json!({ "name": name, "hours_per_month": hours });
-        match client
-            .expect(Method::POST, "/api/v1/admin/plans", Some(&plan))
-            .await
-        {
-            Err(ClientError::Refused { code, .. }) if code == "plan_name_taken" => {}
-            created => drop(created?),
-        }
-    }
+    memberships::create_plans_and_teams(client).await?;
     let settings = json!({ "front_desk_sees_members": true });
     client
         .expect(Method::PATCH, "/api/v1/admin/settings", Some(&settings))
@@ -101,6 +92,7 @@ pub async fn fill(client: &Client, scale: usize) -> anyhow::Result<Vec<String>> 
         .collect();
     let file = bookings::csv(now.date(), members, &labels, &ROOMS.map(|(name, _)| name));
     let booked = import(client, &format!("bookings?space={SPACE}"), file).await?;
+    memberships::fill(client, now.date(), members).await?;
     check_in(client, &now).await?;
     let (members, desks) = (members.len() + ASSIGNED, labels.len() + ASSIGNED);
     Ok(vec![format!(

@@ -2,11 +2,16 @@
 
 /// The end of every member's address. The domain is reserved for examples, so no email can reach anybody.
 pub(super) const DOMAIN: &str = "@foundry.example";
-/// The plans with their hours a month, from the commonest down.
-pub(super) const PLANS: [(&str, Option<u16>); 3] = [
-    ("Flex 40", Some(40)),
-    ("Flex 100", Some(100)),
-    ("Unlimited", None),
+/// The smallest plan.
+pub(super) const SMALL_PLAN: &str = "Flex 40";
+/// The companies, of which each has eight members.
+pub(super) const TEAMS: [&str; 6] = [
+    "Northlight Studio",
+    "Harbour Legal",
+    "Quill & Type",
+    "Tandem Robotics",
+    "Mosaic Health",
+    "Juniper Labs",
 ];
 
 const FIRST: &str = "Anna Ben Chloé David Elena Farid Grace Hiro Inês Jonas Kate Luca Maya Noah Olga Priya Quinn Raúl Sara Tom Uma Victor Wei Yara Zoë \
@@ -22,6 +27,7 @@ pub(super) struct Member {
     pub(super) email: String,
     pub(super) phone: String,
     pub(super) plan: &'static str,
+    pub(super) team: &'static str,
 }
 
 /// `count` members with different addresses. The lengths of the lists have no common factor, so a name repeats only after thousands.
@@ -45,17 +51,27 @@ pub(super) fn members(count: usize) -> Vec<Member> {
             // Numbers of this range are reserved for fiction.
             phone: format!("+44 7700 900{:03}", number % 1_000),
             plan: match number % 20 {
-                0..=3 => PLANS[2].0,
-                4..=9 => PLANS[1].0,
-                10..=18 => PLANS[0].0,
+                0..=3 => "Unlimited",
+                4..=6 => "Flex 100",
+                7..=11 => "Ten days",
+                12..=18 => SMALL_PLAN,
                 _ => "",
             },
+            team: TEAMS
+                .get(number / 50)
+                .filter(|_| (20..28).contains(&(number % 50)))
+                .unwrap_or(&""),
         }
     };
     names.take(count).enumerate().map(member).collect()
 }
 
 pub(super) fn csv(members: &[Member]) -> String {
-    let row = |it: &Member| format!("{},{},{},{}\n", it.email, it.name, it.plan, it.phone);
-    "email,name,plan,phone\n".to_owned() + &members.iter().map(row).collect::<String>()
+    let row = |it: &Member| {
+        format!(
+            "{},{},{},{},{}\n",
+            it.email, it.name, it.plan, it.phone, it.team
+        )
+    };
+    "email,name,plan,phone,team\n".to_owned() + &members.iter().map(row).collect::<String>()
 }

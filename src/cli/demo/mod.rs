@@ -9,6 +9,7 @@
 mod bookings;
 pub mod large;
 mod members;
+mod memberships;
 
 use serde_json::{Map, Value, json};
 
