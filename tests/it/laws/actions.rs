@@ -3,8 +3,8 @@
 use futures_util::future::LocalBoxFuture;
 
 use super::{
-    Checked, administration, bookings, changes, emails, files, front_desk, offers, rights, totals,
-    world::World,
+    Checked, administration, bookings, changes, emails, files, front_desk, managers, memberships,
+    offers, rights, totals, world::World,
 };
 
 type Action = for<'a> fn(&'a mut World) -> LocalBoxFuture<'a, Checked>;
@@ -17,6 +17,7 @@ macro_rules! actions {
 
 pub(super) const ACTIONS: &[(u64, Action)] = actions![
     60 offers::book,
+    8 offers::book_next_to,
     16 offers::move_anywhere,
     6 offers::suggest,
     8 offers::availability,
@@ -50,6 +51,14 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     5 administration::change_desk,
     2 administration::bulk_cancel,
     4 administration::remove_or_restore,
+    16 memberships::change_terms,
+    12 memberships::give_or_remove_pass,
+    10 memberships::book_overnight,
+    2 memberships::reach_month_end,
+    6 managers::invite,
+    2 managers::remove_member,
+    6 managers::book_for_member,
+    2 managers::overstep,
 ];
 
 /// Every scenario ends with these.

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use super::{
     Checked,
     features::{self, Feature},
+    memberships::{self, OPEN_PLAN},
     world::{MEMBERS, STAFF, VISITOR, World, email, items, merged, span, text},
 };
 
@@ -45,6 +46,7 @@ pub(super) async fn set_up(world: &mut World) -> Checked {
     }
     let plan = json!({"name": "Flex", "zones": ["Flex", "Rooms"], "hours_per_month": 8});
     arrange(world, "operator", "POST /admin/plans", &plan).await?;
+    set_up_allowances(world).await?;
     arrange(
         world,
         "anna",
@@ -57,6 +59,35 @@ pub(super) async fn set_up(world: &mut World) -> Checked {
         put_outside_spaces(world, feature).await?;
     }
     Ok(())
+}
+
+async fn set_up_allowances(world: &World) -> Checked {
+    let metered = json!([
+        {"unit": "days", "amount": 1, "kinds": ["desk"]}, {"unit": "hours", "amount": 2, "kinds": ["room"], "overage": true},
+    ]);
+    for (list, body) in [
+        ("plans", json!({"name": "Metered", "allowances": metered})),
+        (
+            "plans",
+            json!({"name": "Basic", "allowances": [{"unit": "hours", "amount": 6}]}),
+        ),
+        ("plans", json!({"name": OPEN_PLAN})),
+        ("teams", json!({"name": "Visitors"})),
+        (
+            "teams",
+            json!({"name": "Acme", "allowances": [{"unit": "hours", "amount": 12}]}),
+        ),
+    ] {
+        arrange(world, "operator", &format!("POST /admin/{list}"), &body).await?;
+    }
+    let request = format!("PATCH /admin/users/{}", email(VISITOR));
+    arrange(
+        world,
+        "operator",
+        &request,
+        &json!({"plan": OPEN_PLAN, "team": "Visitors"}),
+    )
+    .await
 }
 
 async fn put_spaces(world: &World) -> Checked {
@@ -81,7 +112,7 @@ async fn put_spaces(world: &World) -> Checked {
 async fn put_outside_spaces(world: &World, feature: Feature) -> Checked {
     let is_on = world.has(feature);
     let (who, request, body) = match feature {
-        Feature::VerifyEmail | Feature::Anonymizing => (
+        Feature::VerifyEmail | Feature::Anonymizing | Feature::DefaultPlan => (
             "operator",
             "PATCH /admin/settings".to_owned(),
             features::settings(&world.features),
@@ -91,6 +122,49 @@ async fn put_outside_spaces(world: &World, feature: Feature) -> Checked {
             format!("PATCH /admin/users/{}", email("anna")),
             json!({"plan": is_on.then_some("Flex")}),
         ),
+        Feature::Allowances => (
+            "operator",
+            format!("PATCH /admin/users/{}", email("boris")),
+            json!({"plan": is_on.then_some("Metered")}),
+        ),
+        Feature::KeptZone => {
+            // Availability does not know who asks, so it is compared for a visitor whose team may book every zone.
+            for team in ["Acme", "Visitors"] {
+                arrange(
+                    world,
+                    "operator",
+                    &format!("PATCH /admin/teams/{team}"),
+                    &json!({"zones": is_on.then_some(["Lounge"])}),
+                )
+                .await?;
+            }
+            return Ok(());
+        }
+        Feature::ChargeGuests => {
+            for plan in memberships::PLANS {
+                arrange(
+                    world,
+                    "operator",
+                    &format!("PATCH /admin/plans/{plan}"),
+                    &json!({"charge_guests": is_on}),
+                )
+                .await?;
+            }
+            return Ok(());
+        }
+        Feature::Teams => {
+            for (name, manages) in [("anna", is_on), ("boris", false)] {
+                let body = json!({"team": is_on.then_some("Acme"), "manages_team": manages});
+                world
+                    .ask(
+                        "operator",
+                        format!("PATCH /admin/users/{}", email(name)),
+                        &body,
+                    )
+                    .await?;
+            }
+            return Ok(());
+        }
         Feature::AssignedDesk => {
             let request = format!("PATCH /admin/desks/{}", world.desks()[0].id);
             (
@@ -117,8 +191,14 @@ pub(super) async fn toggle_feature(world: &mut World) -> Checked {
         "{feature:?} is {}",
         if is_on { "on" } else { "off" }
     ));
+    world.may_add_excess = true;
     put_spaces(world).await?;
-    put_outside_spaces(world, feature).await
+    let before = memberships::past_statement(world).await?;
+    put_outside_spaces(world, feature).await?;
+    if feature == Feature::Anonymizing {
+        return Ok(());
+    }
+    memberships::check_past_statement(world, before).await
 }
 
 /// Blocks a desk, often for a few minutes from now on, or removes a block.

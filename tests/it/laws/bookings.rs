@@ -217,6 +217,7 @@ pub(super) async fn import_booking(world: &mut World) -> Checked {
         world.pick_interval(),
     );
     let before = world.bookings().len();
+    world.may_add_excess = true;
     if world.rng.one_in(3) {
         let row = merged(
             json!({"user": email(who), "desk": desk.id.to_string()}),

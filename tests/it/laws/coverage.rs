@@ -45,6 +45,33 @@ const UNRELATED: &[&str] = &[
     "SetUserDisabled",
 ];
 
+/// The situations that the laws of allowances and managers must have met.
+const CASES: &[&str] = &[
+    "charge plan Hours Included",
+    "charge plan Days Included",
+    "charge team Hours Included",
+    "charge team Days Included",
+    "charge pass Hours Included",
+    "charge pass Days Included",
+    "charge plan Hours Overage",
+    "charge plan Hours Excess",
+    "charge plan Days Overage",
+    "charge plan Days Excess",
+    "charge across a month's end",
+    "charge across a clock change",
+    "charge in the second space",
+    "charge of a guest",
+    "charge of a no-show",
+    "charge in a past month",
+    "charge in a past statement",
+    "charge to a former team",
+    "charge to a removed pass",
+    "charge foretold",
+    "manager books",
+    "manager sees",
+    "manager has lost the right",
+];
+
 #[derive(Clone, Default)]
 pub(super) struct Coverage(Arc<Mutex<BTreeSet<String>>>);
 
@@ -60,6 +87,7 @@ impl Coverage {
         let rules = Rule::ALL.iter().filter(|rule| **rule != Rule::Schedule);
         let wanted = (commands.map(|name| format!("command {name}")))
             .chain(rules.map(|rule| format!("rule {}", rule.name())))
+            .chain(CASES.iter().map(ToString::to_string))
             .chain(Feature::ALL.iter().map(|it| format!("feature {it:?}")));
         let reached = self.0.lock();
         let missing = wanted.filter(|name| !reached.contains(name));

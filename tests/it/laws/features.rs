@@ -16,15 +16,20 @@ macro_rules! features {
 }
 
 features! {
+    Allowances,
     AlwaysOpen,
     Anonymizing,
     AssignedDesk,
     BookingWindow,
     Buffer,
     CancelDeadline,
+    ChargeGuests,
+    ChargeNoShows,
     CheckIn,
     Closure,
+    DefaultPlan,
     Guests,
+    KeptZone,
     LongestBooking,
     MinimumNotice,
     OpenBookings,
@@ -37,6 +42,7 @@ features! {
     SecondSpaceClosed,
     ShortHours,
     ShortestBooking,
+    Teams,
     VerifyEmail,
     WeeklyHours,
     WholeDaySlots,
@@ -81,6 +87,7 @@ pub(super) fn rules(on: &BTreeSet<Feature>) -> Value {
         "cancel_notice_minutes": amount(Feature::CancelDeadline, CANCEL_NOTICE_MINUTES),
         "check_in": pick(Feature::CheckIn, check_in, Value::Null),
         "book_running_slot": on.contains(&Feature::RunningSlot),
+        "charge_no_shows": on.contains(&Feature::ChargeNoShows),
     })
 }
 
@@ -142,5 +149,6 @@ pub(super) fn settings(on: &BTreeSet<Feature>) -> Value {
     json!({
         "verify_email": on.contains(&Feature::VerifyEmail),
         "anonymize_after_days": on.contains(&Feature::Anonymizing).then_some(32),
+        "default_plan": on.contains(&Feature::DefaultPlan).then_some("Basic"),
     })
 }

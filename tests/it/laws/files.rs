@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use mesto_booking::query;
 
 use super::{
-    Checked, Law, features,
+    Checked, Law, features, memberships,
     world::{World, bookings_of, items, node, text},
 };
 use crate::api::{
@@ -43,13 +43,18 @@ pub(super) async fn export_and_import(world: &mut World) -> Checked {
         )
         .await;
     assert!(made.status.is_success(), "{made:?}");
-    let plan = serde_json::json!({"name": "Flex"});
-    copy.send(
-        crate::api::fixture::post("/api/v1/admin/plans")
-            .token(OPERATOR)
-            .json(&plan),
-    )
-    .await;
+    for name in memberships::PLANS
+        .into_iter()
+        .chain([memberships::OPEN_PLAN])
+    {
+        let plan = serde_json::json!({"name": name});
+        copy.send(
+            crate::api::fixture::post("/api/v1/admin/plans")
+                .token(OPERATOR)
+                .json(&plan),
+        )
+        .await;
+    }
     let mut refused = 0;
     for list in ["members", "desks", "bookings"] {
         let file = world

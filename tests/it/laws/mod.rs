@@ -9,14 +9,19 @@ mod actions;
 mod administration;
 mod bookings;
 mod changes;
+mod charges;
 mod coverage;
 mod emails;
 mod features;
 mod files;
 mod front_desk;
+mod managers;
+mod memberships;
 mod offers;
 mod rights;
+mod terms;
 mod totals;
+mod uses;
 mod world;
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
@@ -104,7 +109,8 @@ impl Scenario {
         for (seed, action) in random.chain(LAST_ACTIONS.iter().map(|(_, it)| (0, Some(*it)))) {
             world.begin_step(seed);
             let action = action.unwrap_or_else(|| *world.rng.weighted(ACTIONS));
-            if let Err(violation) = action(&mut world).await {
+            let results = [action(&mut world).await, charges::recount(&mut world)];
+            for violation in results.into_iter().filter_map(Result::err) {
                 let (kind, calls) = (violation.kind.clone(), world.log.clone());
                 failures.entry(kind).or_insert(Failure { violation, calls });
             }

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use mesto_booking::{Interval, instant::MINUTE_MS};
+use mesto_booking::{Interval, instant::MINUTE_MS, spaces::layout::Desk};
 use serde_json::{Value, json};
 
 use super::{
-    Checked, Law, changes,
+    Checked, Law, changes, uses,
     world::{VISITOR, World, email, instant, items, merged, span, text},
 };
 use crate::api::fixture::Response;
@@ -79,14 +79,25 @@ fn check_alternative(taken: &Response) -> Checked {
     Law::Offers.require(taken.status.is_success(), kind, &taken.text)
 }
 
-/// Books for oneself, for a member or for a guest. After a refusal, takes the first alternative.
 pub(super) async fn book(world: &mut World) -> Checked {
-    let (member, staff, desk, interval) = (
-        world.pick_member(),
-        world.pick_staff(),
-        world.pick_desk(),
-        world.pick_interval(),
-    );
+    let (desk, interval) = (world.pick_desk(), world.pick_interval());
+    book_at(world, &desk, interval).await
+}
+
+/// Books the hour after another booking at its desk, where a buffer may be required.
+pub(super) async fn book_next_to(world: &mut World) -> Checked {
+    let Some((booking, _)) = world.pick_open_booking() else {
+        return Ok(());
+    };
+    let desk = world.desks().into_iter().find(|it| it.id == booking.desk);
+    let starts = booking.interval.ends();
+    let hour = Interval::new(starts, starts.plus_ms(60 * MINUTE_MS)).expect("in order");
+    book_at(world, &desk.expect("a booked desk stays"), hour).await
+}
+
+/// Books for oneself, for a member or for a guest. After a refusal, takes the first alternative.
+pub(super) async fn book_at(world: &mut World, desk: &Desk, interval: Interval) -> Checked {
+    let (member, staff) = (world.pick_member(), world.pick_staff());
     let who = if world.rng.one_in(4) { staff } else { member };
     let question = json!({"desk": desk.id.to_string(), "user": email(member)});
     let mut body = merged(question.clone(), span(interval));
@@ -98,6 +109,7 @@ pub(super) async fn book(world: &mut World) -> Checked {
     let dry = dry_run(world, who, question, interval).await?;
     let response = world.call(who, "POST /bookings", body.clone()).await?;
     check_agreement(&dry, &response)?;
+    uses::check(world, &dry, &response)?;
     if is_for_guest && desk.owner() == Some(world.user(member).id) {
         let holds = response.body["code"] != "desk_assigned";
         Law::Offers.require(
@@ -133,8 +145,13 @@ pub(super) async fn move_anywhere(world: &mut World) -> Checked {
     let desk = json!({"desk": if keeps_desk { booking.desk } else { desk }.to_string()});
     let question = merged(desk.clone(), json!({"booking": booking.id.to_string()}));
     let dry = dry_run(world, who, question, interval).await?;
+    let count = world.bookings().len();
     let response = changes::change(world, who, &booking, merged(desk, span(interval))).await?;
     check_agreement(&dry, &response)?;
+    // A move can give a desk to somebody on the waitlist, who is then charged too.
+    if world.bookings().len() == count {
+        uses::check(world, &dry, &response)?;
+    }
     match first_alternative(&response) {
         Some(other) => check_alternative(
             &changes::change(world, who, &booking, merged(other, span(interval))).await?,

@@ -21,10 +21,13 @@ use serde_json::{Value, json};
 
 use super::{
     Checked, Law, administration,
+    charges::Taken,
     coverage::{Coverage, RecordingReplica},
     emails::Inbox,
     features::{self, Feature},
+    managers::Invitation,
     rights::Credential,
+    terms::{self, History},
 };
 use crate::{
     api::fixture::{Fixture, OPERATOR, PASSWORD, Response, other},
@@ -53,6 +56,12 @@ pub(super) struct World {
     pub(super) log: Vec<String>,
     pub(super) inbox: Inbox,
     pub(super) credentials: Vec<Credential>,
+    pub(super) invitations: Vec<Invitation>,
+    pub(super) history: History,
+    /// The charges as they were before the present step.
+    pub(super) taken: Taken,
+    /// Whether the present step imports or changes terms, which may cause overage that no allowance permits.
+    pub(super) may_add_excess: bool,
     people: BTreeMap<Name, (UserId, String)>,
     /// The seed of each step, by the first log index that it could write.
     steps: BTreeMap<u64, u64>,
@@ -119,6 +128,10 @@ impl World {
             log: Vec::new(),
             inbox: Inbox::default(),
             credentials: Vec::new(),
+            invitations: Vec::new(),
+            history: History::default(),
+            taken: Taken::new(),
+            may_add_excess: false,
             people: BTreeMap::new(),
             steps: BTreeMap::new(),
         };
@@ -129,6 +142,7 @@ impl World {
         administration::set_up(&mut world)
             .await
             .expect("the setup breaks no law");
+        terms::follow(&mut world);
         world.log.clear();
         world
     }
@@ -148,6 +162,7 @@ impl World {
 
     pub(super) fn begin_step(&mut self, seed: u64) {
         self.rng = Rng::new(seed, "step");
+        self.may_add_excess = false;
         self.steps.insert(self.index() + 1, seed);
     }
 

@@ -1,0 +1,286 @@
+//! Law 5, for allowances: after every step, the charges equal a recount of the bookings, and the balances a recount of the charges.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::{ToSpan, civil::Date, tz::TimeZone};
+use mesto_booking::{
+    Interval,
+    bookings::booking::Booking,
+    ids::UserId,
+    instant::MINUTE_MS,
+    memberships::{
+        allowance::{Allowance, Unit},
+        balance,
+        charges::{AllowanceKey, Cover, Day, Source},
+        terms::Terms,
+    },
+    query,
+    spaces::desk_kind::DeskKind,
+    statistics::Month,
+};
+
+use super::{
+    Checked, Law,
+    features::Feature,
+    terms,
+    world::{MEMBERS, World, instant, timestamp},
+};
+
+/// Minutes or days, by the member and month that they are charged for.
+pub(super) type Taken = BTreeMap<(UserId, Month, AllowanceKey, Cover), u32>;
+/// The parts of one member's bookings, by local date, kind, and whether they are for guests.
+type Parts = BTreeMap<(String, DeskKind, bool), Vec<Interval>>;
+
+/// The months from the start of the scenario to the last that can have a booking.
+fn months(world: &World) -> impl Iterator<Item = Month> + use<> {
+    let (first, last) = ("2026-03".parse().ok(), terms::current_month(world).next());
+    std::iter::successors(first, |it: &Month| Some(it.next())).take_while(move |it| *it <= last)
+}
+
+fn days(world: &World, user: UserId, month: Month) -> Vec<Day> {
+    world
+        .app
+        .look(|store| balance::charged_days(store, user, month))
+}
+
+/// Adds up the stored charges of all members.
+pub(super) fn taken(world: &World) -> Taken {
+    let mut taken = Taken::new();
+    for user in MEMBERS.map(|name| world.user(name).id) {
+        for month in months(world) {
+            for day in days(world, user, month) {
+                let mut paid = BTreeSet::new();
+                for charge in day.charges {
+                    let key = (user, month, charge.allowance, charge.cover);
+                    *taken.entry(key).or_default() += match charge.allowance.unit {
+                        Unit::Hours => u32::from(charge.minutes),
+                        Unit::Days => u32::from(paid.insert(key)),
+                    };
+                }
+            }
+        }
+    }
+    taken
+}
+
+fn sum(taken: &Taken, wanted: impl Fn(UserId, Month, AllowanceKey, Cover) -> bool) -> u32 {
+    let found = taken
+        .iter()
+        .filter(|(it, _)| wanted(it.0, it.1, it.2, it.3));
+    found.map(|(_, quantity)| quantity).sum()
+}
+
+/// Runs after every step.
+pub(super) fn recount(world: &mut World) -> Checked {
+    terms::follow(world);
+    let (all, charges_no_shows) = (world.bookings(), world.has(Feature::ChargeNoShows));
+    for booking in all.iter().filter(|it| it.released_at.is_some()) {
+        let no_shows = &mut world.history.no_shows;
+        no_shows.entry(booking.id).or_insert(charges_no_shows);
+    }
+    let taken = taken(world);
+    let before = std::mem::replace(&mut world.taken, taken.clone());
+    for (key @ (_, _, allowance, cover), quantity) in &taken {
+        let name = format!("{} {:?} {cover:?}", allowance.source.name(), allowance.unit);
+        world.coverage.note("charge", name);
+        Law::Totals.require(
+            *cover != Cover::Excess || world.may_add_excess || before.get(key) >= Some(quantity),
+            "a booking adds overage that no allowance permits",
+            (key, quantity),
+        )?;
+    }
+    for user in MEMBERS.map(|name| world.user(name).id) {
+        let parts = parts(world, &all, user);
+        for month in months(world).filter(|it| !world.history.anonymous.contains(it)) {
+            if let Some(terms) = world.history.terms.get(&(user, month)) {
+                let days = days(world, user, month);
+                check_minutes(terms, month, &parts, &days)?;
+                check_sources(world, user, terms, &days)?;
+                check_balances(world, (user, month), terms, &taken)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Cuts a member's bookings at the midnights of their spaces, by the time zone database.
+fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
+    let (main, mut parts) = (world.space().id, Parts::new());
+    let counts =
+        |it: &&Booking| it.is_active() || world.history.no_shows.get(&it.id) == Some(&true);
+    for booking in all.iter().filter(|it| it.user == user).filter(counts) {
+        let zone = if booking.space == main {
+            world.time_zone()
+        } else {
+            TimeZone::get("Europe/London").expect("a time zone")
+        };
+        let [starts, ends] = [booking.interval.starts(), booking.interval.ends()]
+            .map(|it| timestamp(it).to_zoned(zone.clone()));
+        let midnight =
+            |date: Date| instant(date.to_zoned(zone.clone()).expect("a day").timestamp());
+        for date in starts
+            .date()
+            .series(1.day())
+            .take_while(|it| *it <= ends.date())
+        {
+            let day = Interval::new(midnight(date), midnight(date + 1.day())).expect("in order");
+            let Some(part) = day.intersection(booking.interval) else {
+                continue;
+            };
+            let key = (date.to_string(), booking.kind(), booking.is_guest());
+            parts.entry(key).or_default().push(part);
+            let month = key_month(&date.to_string());
+            let terms = world.history.terms.get(&(user, month));
+            let is_charged =
+                terms.is_some_and(|it| is_charged(it, booking.kind(), booking.is_guest()));
+            let cases = [
+                ("across a month's end", date.month() != starts.month()),
+                ("across a clock change", starts.offset() != ends.offset()),
+                ("in the second space", booking.space != main),
+                ("of a guest", booking.is_guest()),
+                ("of a no-show", !booking.is_active()),
+                ("in a past month", month < terms::current_month(world)),
+            ];
+            for (case, _) in cases.iter().filter(|(_, holds)| *holds && is_charged) {
+                world.coverage.note("charge", case);
+            }
+        }
+    }
+    parts
+}
+
+fn key_month(date: &str) -> Month {
+    date[..7].parse().expect("a month")
+}
+
+fn is_charged(terms: &Terms, kind: DeskKind, is_guest: bool) -> bool {
+    let mut all = terms.plan_allowances.iter().chain(&terms.team_allowances);
+    all.any(|it| it.kinds.includes(kind)) && (!is_guest || terms.charges_guests)
+}
+
+/// Each minute of a limited kind is charged once, and guests count as many people as are there at one time.
+fn check_minutes(terms: &Terms, month: Month, parts: &Parts, days: &[Day]) -> Checked {
+    let mut charged: BTreeMap<_, (u64, BTreeSet<u16>)> = BTreeMap::new();
+    for key in parts.keys().filter(|it| key_month(&it.0) == month) {
+        charged.entry(key.clone()).or_default();
+    }
+    for day in days {
+        for charge in &day.charges {
+            let key = (day.date.to_string(), charge.kind, day.person > 0);
+            let (minutes, people) = charged.entry(key).or_default();
+            *minutes += u64::from(charge.minutes);
+            people.insert(day.person);
+        }
+    }
+    for (key, (minutes, people)) in charged {
+        let parts = parts.get(&key).map_or(&[][..], Vec::as_slice);
+        let booked: u64 = parts.iter().map(|it| it.length_ms() / MINUTE_MS).sum();
+        let detail = (&key, minutes, booked, days);
+        Law::Totals.require(minutes <= booked, "more is charged than is booked", detail)?;
+        if is_charged(terms, key.1, key.2) {
+            Law::Totals.require(minutes == booked, "booked time is not charged", detail)?;
+            let at_once =
+                |part: &Interval| parts.iter().filter(|it| it.contains(part.starts())).count();
+            let holds = !key.2 || people.len() == parts.iter().map(at_once).max().unwrap_or(0);
+            Law::Totals.require(holds, "guests are miscounted", detail)?;
+        }
+    }
+    Ok(())
+}
+
+/// A charge goes to an allowance that the member has for that kind and date, unless it stays with a former team or a removed pass.
+fn check_sources(world: &World, user: UserId, terms: &Terms, days: &[Day]) -> Checked {
+    let passes = world.app.look(|store| query::passes(store, user));
+    for day in days {
+        for charge in &day.charges {
+            let (key, detail) = (charge.allowance, (day, terms));
+            let holds = key.kinds.includes(charge.kind);
+            Law::Totals.require(holds, "an allowance pays for another kind", detail)?;
+            let own = match key.source {
+                Source::Plan => terms.plan_allowances.clone(),
+                Source::Team(team) if terms.team == Some(team) => terms.team_allowances.clone(),
+                Source::Team(_) => {
+                    world.coverage.note("charge", "to a former team");
+                    continue;
+                }
+                Source::Pass(id) => {
+                    let Some(pass) = passes.iter().find(|it| it.id == id) else {
+                        world.coverage.note("charge", "to a removed pass");
+                        continue;
+                    };
+                    let holds = pass.expires_on.is_none_or(|last| day.date <= last);
+                    Law::Totals.require(holds, "an expired pass pays", detail)?;
+                    vec![pass.allowance]
+                }
+            };
+            let pays = |it: &Allowance| {
+                (it.kinds, it.unit) == (key.kinds, key.unit)
+                    && (it.overage || charge.cover != Cover::Overage)
+            };
+            let holds = own.iter().any(pays) && is_charged(terms, charge.kind, day.person > 0);
+            Law::Totals.require(holds, "a charge is outside the month's terms", detail)?;
+        }
+    }
+    Ok(())
+}
+
+/// The balances are those of the month's terms, equal the sums of the charges, and stay within their amounts.
+fn check_balances(
+    world: &World,
+    (user, month): (UserId, Month),
+    terms: &Terms,
+    taken: &Taken,
+) -> Checked {
+    let balances = world
+        .app
+        .look(|store| balance::of_member(store, user, month));
+    let monthly = balances
+        .iter()
+        .filter(|it| !matches!(it.source, Source::Pass(_)));
+    let wanted = terms.plan_allowances.iter().chain(&terms.team_allowances);
+    let holds = monthly.map(|it| &it.allowance).eq(wanted);
+    Law::Totals.require(holds, "a month has other terms", (month, &balances, terms))?;
+    for shown in balances {
+        let count = |is_included: bool, whose: &dyn Fn(UserId) -> bool| {
+            sum(taken, |payer, of, key, cover| {
+                let counts = match shown.source {
+                    Source::Plan => payer == user && of == month,
+                    Source::Team(_) => of == month,
+                    Source::Pass(_) => is_included || of == month,
+                };
+                counts
+                    && key == shown.key()
+                    && (cover == Cover::Included) == is_included
+                    && whose(payer)
+            })
+        };
+        let (used, overage) = (count(true, &|_| true), count(false, &|_| true));
+        let (name, detail) = (shown.source.name(), (user, month, shown, used, overage));
+        // A pass stays spent when the charges of anonymous bookings are deleted.
+        let has_lost_charges = name == "pass" && !world.history.anonymous.is_empty();
+        let holds = (shown.used == used || has_lost_charges && shown.used > used)
+            && shown.overage == overage;
+        Law::Totals.require(
+            holds,
+            format!("the balance of a {name} differs from its charges"),
+            detail,
+        )?;
+        // The charges of former members stay even if the amount is lowered. Then the others get nothing.
+        let has_left = |payer| {
+            let team = world
+                .history
+                .terms
+                .get(&(payer, month))
+                .and_then(|it| it.team);
+            name == "team" && team != terms.team
+        };
+        let amount = shown.allowance.quantity().unwrap_or(u32::MAX);
+        let holds = shown.used <= amount.max(count(true, &has_left));
+        Law::Totals.require(
+            holds,
+            format!("a {name} includes more than its amount"),
+            detail,
+        )?;
+    }
+    Ok(())
+}
