@@ -2,6 +2,7 @@
 //!
 //! Nothing here uses the sheets and indexes by which the domain decides; they are what is audited.
 
+mod charges;
 pub(crate) mod config;
 mod groups;
 mod guests;
@@ -42,6 +43,7 @@ use mesto_booking::{
 use mesto_raft::NodeId;
 use mesto_storage::{Order, StorageError};
 
+use self::charges::Charges;
 use self::groups::GroupsAndSeries;
 use self::guests::{BOOKING_INFO, GUEST_EXPIRES, GUEST_OF_HOST, Guests};
 use self::images::{IMAGE, IMAGE_CHUNK, Images};
@@ -223,6 +225,7 @@ struct Stored {
     user_sheets: BTreeSet<(UserId, u8, u32, u64, u64, BookingId)>,
     blocks: Blocks,
     plans: Vec<MembershipPlan>,
+    charges: Charges,
     ledger: Ledger,
     groups_and_series: GroupsAndSeries,
     guests: Guests,
@@ -362,7 +365,7 @@ impl Stored {
                     self.blocks.sheets.insert(row);
                 }
             }
-            _ => {}
+            _ => self.charges.take(key, value)?,
         }
         Ok(())
     }
@@ -383,12 +386,14 @@ impl Stored {
             &self.users,
             &self.plans,
         )?;
+        self.charges.check(&self.users)?;
         self.blocks.check(&active)
     }
 
     /// Nothing is due, and everything is waited for that must be.
     fn check_timers(&self, now_ms: u64) -> Result<(), String> {
         self.images.check(&self.timers)?;
+        self.charges.check_timers(&self.users, &self.timers.0)?;
         retention::check(&self.bookings, &self.groups_and_series, now_ms)?;
         let waits = &self.waits.waits;
         let told = (&self.ledger.head, &self.ledger.records[..]);

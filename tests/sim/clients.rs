@@ -23,6 +23,7 @@ mod rotation;
 pub(crate) mod rules;
 mod sso;
 pub(crate) mod state;
+mod teams;
 mod tour;
 mod waitlist;
 

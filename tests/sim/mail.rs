@@ -145,7 +145,14 @@ pub(crate) fn check(
         let event = id.and_then(|id| query::event_of_email(&store, id));
         let calls_for_email = |kind: EventKind| {
             mail::subject(&kind).is_some()
-                || matches!(kind, EventKind::Identity(Identity::Invited { .. }))
+                || matches!(
+                    kind,
+                    EventKind::Identity(
+                        Identity::Invited { .. }
+                            | Identity::TeamInvitationMade { .. }
+                            | Identity::PassGiven { .. }
+                    )
+                )
         };
         if !event.is_some_and(|event| calls_for_email(event.kind)) {
             let what = format!("{name} went {taken} times, and no record speaks of it");

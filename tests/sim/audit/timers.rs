@@ -12,7 +12,8 @@ use mesto_booking::{
 };
 
 use crate::audit::{
-    guests::GUEST_EXPIRES, images::IMAGE_EXPIRES, reminders::Reminders, retention::ANONYMIZE,
+    charges, guests::GUEST_EXPIRES, images::IMAGE_EXPIRES, reminders::Reminders,
+    retention::ANONYMIZE,
 };
 
 /// The kinds of timers, as their keys say.
@@ -76,6 +77,7 @@ impl Timers {
         }
         // These have audits of their own, or belong to no record.
         let others = [GUEST_EXPIRES, IMAGE_EXPIRES, ANONYMIZE, SWEEP_REPLIES];
+        let others = [&others[..], &charges::TIMERS].concat();
         wanted.extend(self.0.iter().filter(|(_, kind, _)| others.contains(kind)));
         if wanted != self.0 {
             return Err("the timers are not what the bookings ask for".to_owned());

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 17;
+const STORIES: u64 = 18;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -61,6 +61,7 @@ impl Client {
             13 => self.book_and_cancel_several().await,
             14 => self.change_config().await,
             15 => self.undo_and_change_time_zone().await,
+            16 => self.share_allowances().await,
             _ => self.suspend_by_old_command().await,
         }
     }

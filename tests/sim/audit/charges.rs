@@ -1,0 +1,163 @@
+//! Audits teams and passes: their sums equal the stored charges and stay within their amounts, and teams count their members.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use mesto_booking::{
+    accounts::account::User,
+    codec,
+    ids::{TeamId, UserId},
+    memberships::{
+        allowance::Unit,
+        charges::{AllowanceKey, Cover, Day, Quantities, Source},
+        pass::Pass,
+        team::{Team, TeamInvitation},
+    },
+    statistics::Month,
+};
+
+/// The kinds of keys, as their first byte says.
+const TEAM: u8 = 0xb0;
+const MEMBER_OF_TEAM: u8 = 0xb3;
+const TEAM_INVITATION: u8 = 0xb5;
+const PASS: u8 = 0xb8;
+const CHARGED_DAY: u8 = 0xba;
+const TEAM_MONTH: u8 = 0xbb;
+
+/// The kinds of timers, as their keys say.
+const NEXT_PLAN: u8 = 40;
+const INVITATION_EXPIRES: u8 = 41;
+pub(crate) const TIMERS: [u8; 2] = [NEXT_PLAN, INVITATION_EXPIRES];
+
+#[derive(Default)]
+pub(crate) struct Charges {
+    teams: Vec<Team>,
+    members: BTreeSet<(TeamId, UserId)>,
+    invitations: Vec<TeamInvitation>,
+    passes: Vec<Pass>,
+    days: Vec<Day>,
+    team_sums: BTreeMap<(Month, AllowanceKey, Cover), u32>,
+}
+
+impl Charges {
+    pub(crate) fn take(&mut self, key: &[u8], value: &[u8]) -> Result<(), codec::DecodeError> {
+        let number = |at: usize| u64::from_be_bytes(key[at..at + 8].try_into().unwrap_or_default());
+        match key[0] {
+            TEAM => self.teams.push(codec::decode(value)?),
+            MEMBER_OF_TEAM => {
+                self.members.insert((
+                    TeamId::from_number(number(1)),
+                    UserId::from_number(number(9)),
+                ));
+            }
+            TEAM_INVITATION => self.invitations.push(codec::decode(value)?),
+            PASS => self.passes.push(codec::decode(value)?),
+            CHARGED_DAY => self.days.push(codec::decode(value)?),
+            TEAM_MONTH => {
+                let month = Month::from_number(u32::from_be_bytes(
+                    key[1..5].try_into().unwrap_or_default(),
+                ));
+                for ((allowance, cover), quantity) in codec::decode::<Quantities>(value)? {
+                    self.team_sums.insert((month, allowance, cover), quantity);
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    pub(crate) fn check(&self, users: &BTreeMap<UserId, User>) -> Result<(), String> {
+        let members =
+            BTreeSet::from_iter(users.values().filter_map(|it| Some((it.team()?, it.id))));
+        let is_counted = |team: &Team| {
+            members.iter().filter(|it| it.0 == team.id).count() == team.members as usize
+        };
+        let counted: usize = self.teams.iter().map(|it| it.members as usize).sum();
+        if members != self.members || counted != members.len() || !self.teams.iter().all(is_counted)
+        {
+            return Err("users and teams disagree about who is in a team".to_owned());
+        }
+        let mut sums = self.recount();
+        for pass in &self.passes {
+            let key = (
+                AllowanceKey::of(Source::Pass(pass.id), &pass.allowance),
+                Cover::Included,
+            );
+            let used: u32 = sums
+                .iter()
+                .filter(|(it, _)| (it.1, it.2) == key)
+                .map(|it| it.1)
+                .sum();
+            if pass.used != used
+                || pass
+                    .allowance
+                    .quantity()
+                    .is_some_and(|amount| used > amount)
+            {
+                return Err(format!("{used} is charged to {pass:?}"));
+            }
+        }
+        sums.retain(|(_, key, _), _| matches!(key.source, Source::Team(_)));
+        if sums != self.team_sums {
+            return Err("the sums of teams differ from the charges".to_owned());
+        }
+        // No simulated team changes its allowances after a member has left, or after the month of its bookings.
+        for team in &self.teams {
+            for allowance in &team.allowances {
+                let key = (
+                    AllowanceKey::of(Source::Team(team.id), allowance),
+                    Cover::Included,
+                );
+                let most = sums
+                    .iter()
+                    .filter(|(it, _)| (it.1, it.2) == key)
+                    .map(|it| *it.1)
+                    .max();
+                if allowance
+                    .quantity()
+                    .is_some_and(|amount| most > Some(amount))
+                {
+                    return Err(format!("{} includes more than its amount", team.id));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn recount(&self) -> BTreeMap<(Month, AllowanceKey, Cover), u32> {
+        let mut sums = BTreeMap::new();
+        for day in &self.days {
+            let mut paid = BTreeSet::new();
+            for charge in &day.charges {
+                let key = (Month::of(day.date), charge.allowance, charge.cover);
+                *sums.entry(key).or_default() += match charge.allowance.unit {
+                    Unit::Hours => u32::from(charge.minutes),
+                    Unit::Days => u32::from(paid.insert(key)),
+                };
+            }
+        }
+        sums
+    }
+
+    /// There is a timer for each next plan and each invitation, and no other of those kinds.
+    pub(crate) fn check_timers(
+        &self,
+        users: &BTreeMap<UserId, User>,
+        timers: &BTreeSet<(u64, u8, u64)>,
+    ) -> Result<(), String> {
+        let plans = users
+            .values()
+            .filter_map(|it| Some((it.next_plan.0?.starts_at.as_ms(), NEXT_PLAN, it.id.number())));
+        let invitations = self
+            .invitations
+            .iter()
+            .map(|it| (it.expires_at.as_ms(), INVITATION_EXPIRES, it.id.number()));
+        let stored = timers.iter().filter(|(_, kind, _)| TIMERS.contains(kind));
+        if BTreeSet::from_iter(plans.chain(invitations))
+            .iter()
+            .eq(stored)
+        {
+            return Ok(());
+        }
+        Err("the timers are not what next plans and invitations ask for".to_owned())
+    }
+}
