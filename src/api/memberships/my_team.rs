@@ -59,7 +59,7 @@ impl Parameters for BookingsQuery {
 
 /// My team's bookings
 ///
-/// For a manager: the bookings of the team's members in a month, since each of them joined, oldest first. Titles and guests' names
+/// For a manager: the bookings of the team's members in a month, since each of them joined, in the order they were made. Titles and guests' names
 /// are left out.
 #[utoipa::path(get, path = "/api/v1/me/team/bookings", tag = "me", operation_id = "list_team_bookings",
     params(MonthQuery, Paging),

@@ -73,7 +73,7 @@ impl Entry<'_> {
             TimerKind::SweepReplies => self.sweep_replies(),
             TimerKind::NextPlan => self.begin_next_plan(UserId::from_number(timer.id)),
             TimerKind::TeamInvitationExpires => {
-                self.remove_team_invitation(TeamInvitationId::from_number(timer.id))
+                self.remove_team_invitation(TeamInvitationId::from_number(timer.id));
             }
         }
     }

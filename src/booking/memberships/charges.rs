@@ -266,7 +266,7 @@ impl Budget {
         match allowance.unit {
             Unit::Days => charges.push(charge(allowance, cover, minutes)),
             Unit::Hours => {
-                charges.extend(hours.into_iter().chain([charge(allowance, cover, rest)]))
+                charges.extend(hours.into_iter().chain([charge(allowance, cover, rest)]));
             }
         }
     }

@@ -1,5 +1,6 @@
 //! Emails about memberships: an invitation to a team, and a pass that staff have given.
 
+use mesto_booking::memberships::allowance::Unit;
 use mesto_booking::{
     accounts::identity::Identity,
     ids::UserId,
@@ -81,11 +82,12 @@ impl MembershipEmail {
             ),
             Topic::Pass(pass) => {
                 let texts = Texts::of(self.language);
-                let unit = pass.allowance.unit.name();
+                let unit = match pass.allowance.unit {
+                    Unit::Days => "pass-days",
+                    Unit::Hours => "pass-hours",
+                };
                 let amount = match pass.allowance.amount {
-                    Some(amount) => {
-                        texts.format(&format!("pass-{unit}"), [("count", amount.into())])
-                    }
+                    Some(amount) => texts.format(unit, [("count", amount.into())]),
                     None => texts.get("pass-unlimited"),
                 };
                 let kinds = pass

@@ -161,7 +161,7 @@ impl Service {
         let (mut members, mut names) = (Vec::with_capacity(used.len()), Names::default());
         for some in used.chunks(USERS_PER_VIEW) {
             self.read_local(|view| {
-                members.extend(some.iter().map(|row| member(view, month, row, &mut names)))
+                members.extend(some.iter().map(|row| member(view, month, row, &mut names)));
             })?;
         }
         sort_by_name(&mut members, MemberUsage::email);

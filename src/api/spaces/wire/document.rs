@@ -301,7 +301,6 @@ mod tests {
             Setting::Rules,
             Setting::Open,
             Setting::Visibility,
-            Setting::RunningSlot,
         ];
         assert_eq!(plan.left_out, BTreeSet::from(left_out));
         assert_eq!(plan.details.rules, Rules::default());

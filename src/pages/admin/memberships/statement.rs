@@ -2,6 +2,7 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
+use mesto_booking::text::Name;
 use mesto_booking::{
     ids::TeamId,
     memberships::{
@@ -173,7 +174,7 @@ fn lines(locale: &Locale, lines: &[Line]) -> Markup {
 
 fn member_row(ctx: &PageContext, month: Month, member: &MemberStatement) -> Markup {
     let locale = &ctx.locale;
-    let terms = Vec::from_iter(member.plan.iter().chain(&member.team).map(|it| it.as_str()));
+    let terms = Vec::from_iter(member.plan.iter().chain(&member.team).map(Name::as_str));
     html! {
         tr id=(member.user.id) {
             th scope="row" { a.user-text href={ (PATH) "/" (member.user.id) "?month=" (month) } { (people::name(ctx, &member.user)) } }

@@ -52,6 +52,8 @@ const FAMILIES: &[&str] = &[
     "webhook-",
     "import-field-",
     "import-row-",
+    "allowance-unit-",
+    "allowance-of-",
 ];
 
 /// Endings that code adds to an id that it names.

@@ -103,7 +103,7 @@ impl SpacePlan {
                     details.rules.book_running_slot = present.rules.book_running_slot;
                 }
                 Setting::ChargeNoShows => {
-                    details.rules.charge_no_shows = present.rules.charge_no_shows
+                    details.rules.charge_no_shows = present.rules.charge_no_shows;
                 }
                 Setting::Open => details.open = present.open,
                 Setting::Visibility => details.visibility = present.visibility,

@@ -502,7 +502,6 @@ settings-anonymize-hint = Leer lassen, um sie zu behalten. Das lässt sich nicht
 settings-language = Standardsprache für E-Mails
 admin-plans = Tarife
 membership-plans = Tarife
-membership-plans-why = Ein Tarif legt fest, was ein Mitglied buchen kann und wie lange. Tarife weisen Sie in der Benutzerliste zu.
 membership-plan = Tarif
 membership-set = Tarif zuweisen
 membership-new = Neuer Tarif

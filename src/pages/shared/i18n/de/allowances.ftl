@@ -127,3 +127,4 @@ kind-team-invitation-made = In ein Team eingeladen
 kind-team-invitation-removed = Teameinladung entfernt
 kind-pass-given = Pass vergeben
 kind-pass-removed = Pass entfernt
+membership-plans-why = Ein Tarif legt fest, wie viele Tage oder Stunden ein Mitglied im Monat buchen kann. Sie weisen ihn auf der Seite des Mitglieds zu, oder vielen zugleich unter Personen.

@@ -503,7 +503,6 @@ settings-anonymize-hint = Leave blank to keep them. This can't be undone. Statis
 settings-language = Default email language
 admin-plans = Plans
 membership-plans = Membership plans
-membership-plans-why = A plan limits what a member can book, and for how long. Give members a plan in the user list.
 membership-plan = Plan
 membership-set = Set plan
 membership-new = New plan

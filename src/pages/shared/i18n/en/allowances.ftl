@@ -127,3 +127,4 @@ kind-team-invitation-made = Invited to a team
 kind-team-invitation-removed = Team invitation removed
 kind-pass-given = Pass given
 kind-pass-removed = Pass removed
+membership-plans-why = A plan says how many days or hours a month a member can book. Give it to members on their page, or to many at once under People.

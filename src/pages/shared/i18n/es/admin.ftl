@@ -502,7 +502,6 @@ settings-anonymize-hint = Déjelo en blanco para conservarlas. No se puede desha
 settings-language = Idioma predeterminado de los correos
 admin-plans = Planes
 membership-plans = Planes de membresía
-membership-plans-why = Un plan limita qué puede reservar un miembro y durante cuánto tiempo. Asigne planes en la lista de usuarios.
 membership-plan = Plan
 membership-set = Asignar plan
 membership-new = Nuevo plan

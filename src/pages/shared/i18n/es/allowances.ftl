@@ -127,3 +127,4 @@ kind-team-invitation-made = Invitación a un equipo
 kind-team-invitation-removed = Invitación a un equipo eliminada
 kind-pass-given = Bono entregado
 kind-pass-removed = Bono retirado
+membership-plans-why = Un plan indica cuántos días u horas al mes puede reservar un miembro. Asígnelo en la página del miembro, o a varios a la vez en Personas.

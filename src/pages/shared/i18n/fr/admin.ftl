@@ -502,7 +502,6 @@ settings-anonymize-hint = Laissez vide pour les conserver. Cette action est irr�
 settings-language = Langue par défaut des e-mails
 admin-plans = Formules
 membership-plans = Formules d’abonnement
-membership-plans-why = Une formule limite ce qu’un membre peut réserver, et pour combien de temps. Attribuez les formules dans la liste des utilisateurs.
 membership-plan = Formule
 membership-set = Attribuer la formule
 membership-new = Nouvelle formule

@@ -127,3 +127,4 @@ kind-team-invitation-made = Invitation dans une équipe
 kind-team-invitation-removed = Invitation d’équipe supprimée
 kind-pass-given = Pass donné
 kind-pass-removed = Pass retiré
+membership-plans-why = Une formule indique combien de jours ou d’heures par mois un membre peut réserver. Attribuez-la sur la page du membre, ou à plusieurs à la fois dans Personnes.

@@ -516,7 +516,6 @@ settings-anonymize-hint = Оставьте пустым, чтобы хранит
 settings-language = Язык писем по умолчанию
 admin-plans = Тарифы
 membership-plans = Тарифы
-membership-plans-why = Тариф определяет, что и на сколько часов может бронировать участник. Назначьте тариф в списке пользователей.
 membership-plan = Тариф
 membership-set = Назначить тариф
 membership-new = Новый тариф

@@ -18,12 +18,10 @@ pass-given =
 pass-given-action = Ver cuánto queda
 pass-days = { $count ->
     [one] { $count } día
-    [many] { $count } días
     *[other] { $count } días
     }
 pass-hours = { $count ->
     [one] { $count } hora
-    [many] { $count } horas
     *[other] { $count } horas
     }
 pass-unlimited = sin límite

@@ -18,12 +18,10 @@ pass-given =
 pass-given-action = Voir ce qui reste
 pass-days = { $count ->
     [one] { $count } jour
-    [many] { $count } jours
     *[other] { $count } jours
     }
 pass-hours = { $count ->
     [one] { $count } heure
-    [many] { $count } heures
     *[other] { $count } heures
     }
 pass-unlimited = illimité
