@@ -7,6 +7,7 @@
 
 mod access;
 mod admin;
+mod allowances;
 mod branding;
 mod check_in_and_waitlist;
 mod copied_links;

@@ -38,12 +38,13 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 10] {
+pub(super) fn worlds() -> [(String, World); 11] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
         ("rooms and parking", rooms()),
         ("memberships", memberships()),
+        ("allowances", super::allowances::world()),
         ("removal", removal()),
         ("imports", imports()),
         ("images", images()),

@@ -6,6 +6,7 @@
 //! `tests/released/format-N.trace.gz` was recorded by the code of the release (see [`record`]) and is never updated. If a test
 //! here fails, make the changed decision depend on the format.
 
+mod allowances;
 mod coverage;
 mod edge_cases;
 mod features;

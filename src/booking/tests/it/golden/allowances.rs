@@ -1,0 +1,236 @@
+//! Golden bytes of allowances, passes and teams.
+
+use mesto_booking::{
+    Instant, Refusal,
+    accounts::identity::Identity,
+    format::{Added, Since},
+    ids::{MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId, ZoneId},
+    memberships::{
+        MembershipCommand,
+        allowance::{Allowance, Unit},
+        charges::{AllowanceKey, Charge, Cover, Source},
+        pass::Pass,
+        plan::PlanChange,
+        settlement::Left,
+        team::{Team, TeamChange, TeamInvitation, TeamMembership},
+        terms::{Grant, MembershipChange, NextPlan, Terms},
+    },
+    reply::Quota,
+    spaces::{
+        calendar::{ClockChange, LocalStart},
+        desk_kind::DeskKind,
+    },
+    statistics::Month,
+    text::{Email, Name},
+    webhooks::Kinds,
+};
+
+use super::Golden;
+
+#[test]
+fn allowances_keep_their_bytes() {
+    let mut golden = Golden::open("allowances");
+    let (since, user, team, pass) = (
+        Since,
+        UserId::from_number(1),
+        TeamId::from_number(2),
+        PassId::from_number(3),
+    );
+    let (invitation, plan) = (
+        TeamInvitationId::from_number(4),
+        Some(MembershipPlanId::from_number(5)),
+    );
+    let (name, email): (Name, Email) = ("A".parse().unwrap(), "a@b.cd".parse().unwrap());
+    let (date, month, at) = (
+        "2026-10-25".parse().unwrap(),
+        Month::from_number(6),
+        Instant::from_ms(7),
+    );
+    let allowance = Allowance {
+        unit: Unit::Days,
+        amount: Some(8),
+        kinds: [DeskKind::Room].into_iter().collect(),
+        overage: true,
+    };
+    let (allowances, zones, expires_on) = (vec![allowance], [ZoneId::from_number(9)], Some(date));
+    let change = TeamChange {
+        name: Some(name.clone()),
+        allowances: Some(allowances.clone()),
+        zones: Some(zones.into()),
+    };
+    golden.pin(
+        "commands",
+        vec![
+            MembershipCommand::SaveTeam {
+                since,
+                team: Some(team),
+                change,
+                expected_version: Some(1),
+            },
+            MembershipCommand::DeleteTeam { since, team },
+            MembershipCommand::InviteToTeam {
+                since,
+                email: email.clone(),
+            },
+            MembershipCommand::AcceptTeamInvitation { since, invitation },
+            MembershipCommand::DeleteTeamInvitation { since, invitation },
+            MembershipCommand::RemoveFromTeam { since, user },
+            MembershipCommand::GivePass {
+                since,
+                user,
+                allowance,
+                expires_on,
+            },
+            MembershipCommand::RemovePass { since, user, pass },
+        ],
+    );
+    golden.pin(
+        "plan_change",
+        PlanChange {
+            allowances: Added(Some(allowances.clone())),
+            charges_guests: Added(Some(true)),
+            ..PlanChange::default()
+        },
+    );
+    let next_plan = Some(Some(NextPlan {
+        plan,
+        from: month,
+        starts_at: at,
+    }));
+    golden.pin(
+        "membership_change",
+        MembershipChange {
+            team: Some(Some(team)),
+            manages_team: Some(true),
+            next_plan,
+        },
+    );
+    golden.pin(
+        "team",
+        Team {
+            id: team,
+            name: name.clone(),
+            allowances: allowances.clone(),
+            zones: zones.into(),
+            members: 3,
+            version: 4,
+        },
+    );
+    golden.pin(
+        "team_membership",
+        TeamMembership {
+            team,
+            is_manager: true,
+            joined_at: at,
+        },
+    );
+    golden.pin(
+        "invitation",
+        TeamInvitation {
+            id: invitation,
+            team,
+            email,
+            invited_by: user,
+            expires_at: at,
+        },
+    );
+    golden.pin(
+        "pass",
+        Pass {
+            id: pass,
+            user,
+            allowance,
+            expires_on,
+            used: 2,
+            created_at: at,
+        },
+    );
+    golden.pin(
+        "grant",
+        Grant {
+            name,
+            allowances: allowances.clone(),
+            charges_guests: true,
+        },
+    );
+    golden.pin(
+        "terms",
+        Terms {
+            plan,
+            plan_allowances: allowances,
+            charges_guests: true,
+            team: Some(team),
+            team_allowances: Vec::new(),
+        },
+    );
+    let charges = [
+        (Source::Plan, Cover::Excess),
+        (Source::Team(team), Cover::Overage),
+        (Source::Pass(pass), Cover::Included),
+    ];
+    let kind = DeskKind::Room;
+    golden.pin(
+        "charges",
+        charges.map(|(source, cover)| Charge {
+            allowance: AllowanceKey::of(source, &allowance),
+            cover,
+            kind,
+            minutes: 90,
+        }),
+    );
+    let clock_change = Added(Some(ClockChange {
+        day: 0,
+        minutes: -60,
+    }));
+    golden.pin(
+        "clock_change",
+        LocalStart {
+            date,
+            minute: 1,
+            clock_change,
+        },
+    );
+    let quota = Quota::Allowance {
+        kind,
+        month,
+        unit: Unit::Hours,
+        max: 1,
+        left: Left {
+            days: 2,
+            minutes: 3,
+        },
+    };
+    golden.pin(
+        "refusals",
+        vec![
+            Refusal::QuotaExceeded(quota),
+            Refusal::TeamsOnly,
+            Refusal::TeamNameTaken,
+            Refusal::TeamInUse { members: 1 },
+            Refusal::AlreadyInTeam,
+            Refusal::PlanIsDefault,
+        ],
+    );
+    golden.pin(
+        "events",
+        vec![
+            Identity::TeamSaved { team },
+            Identity::TeamDeleted { team },
+            Identity::TeamSet {
+                user,
+                team: Some(team),
+                is_manager: true,
+            },
+            Identity::TeamInvitationMade { team, invitation },
+            Identity::TeamInvitationRemoved { team, invitation },
+            Identity::NextPlanSet {
+                user,
+                plan,
+                from: Some(month),
+            },
+            Identity::PassGiven { user, pass },
+            Identity::PassRemoved { user, pass },
+        ],
+    );
+    golden.pin("webhook_kinds", Kinds::named(["pass_given"]).unwrap());
+}
