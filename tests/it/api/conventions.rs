@@ -388,9 +388,10 @@ async fn the_documents_explain_everything_and_load_nothing_from_elsewhere() {
     let response = app.send(get("/api/v1/openapi.json")).await;
     let document = response.body;
     let bytes = response.text.len();
+    let paths = document["paths"].as_object().expect("paths").len();
     assert!(
-        bytes < 400_000,
-        "{bytes} bytes: what operations have in common belongs among the components"
+        bytes < 4_000 * paths,
+        "{bytes} bytes for {paths} paths: what operations have in common belongs among the components"
     );
     assert!(
         document["openapi"]

@@ -46,6 +46,18 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("POST", "/api/v1/me/password", "-xxxx----"),
     ("GET", "/api/v1/me/export", "-xxxx-x--"),
     ("GET", "/api/v1/me/plan", "-xxxx-x--"),
+    ("GET", "/api/v1/me/team", "-xxxx-x--"),
+    ("GET", "/api/v1/me/team/invitations", "-xxxx-x--"),
+    (
+        "POST",
+        "/api/v1/me/team/invitations/{id}/accept",
+        "-xxxx----",
+    ),
+    ("DELETE", "/api/v1/me/team/invitations/{id}", "-xxxx----"),
+    // No role makes a manager of a team: see `memberships/teams.rs`.
+    ("GET", "/api/v1/me/team/bookings", "---------"),
+    ("POST", "/api/v1/me/team/invitations", "---------"),
+    ("DELETE", "/api/v1/me/team/members/{user}", "---------"),
     ("GET", "/api/v1/me/desks", "-xxxx-x--"),
     ("POST", "/api/v1/me/email/verification", "-xxxx----"),
     ("POST", "/api/v1/me/email", "-xxxx----"),
@@ -156,6 +168,18 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/admin/plans/{plan}", "----xx--x"),
     ("PATCH", "/api/v1/admin/plans/{plan}", "----xx--x"),
     ("DELETE", "/api/v1/admin/plans/{plan}", "----xx--x"),
+    ("GET", "/api/v1/admin/teams", "----xx--x"),
+    ("POST", "/api/v1/admin/teams", "----xx--x"),
+    ("GET", "/api/v1/admin/teams/{team}", "----xx--x"),
+    ("PATCH", "/api/v1/admin/teams/{team}", "----xx--x"),
+    ("DELETE", "/api/v1/admin/teams/{team}", "----xx--x"),
+    ("GET", "/api/v1/admin/users/{user}/passes", "----xx--x"),
+    ("POST", "/api/v1/admin/users/{user}/passes", "----xx--x"),
+    (
+        "DELETE",
+        "/api/v1/admin/users/{user}/passes/{pass}",
+        "----xx--x",
+    ),
     ("GET", "/api/v1/admin/identity-providers", "----xx--x"),
     ("POST", "/api/v1/admin/identity-providers", "----xx--x"),
     ("GET", "/api/v1/admin/identity-providers/{id}", "----xx--x"),
@@ -384,6 +408,7 @@ impl Users {
             ("/sessions/", "ses"),
             ("/tokens/", "tok"),
             ("/invites/", "inv"),
+            ("/invitations/", "tin"),
             ("/desks/", "dsk"),
             ("/groups/", "grp"),
             ("/series/", "srs"),
@@ -397,6 +422,8 @@ impl Users {
             .replace("{slug}", "nevsky")
             .replace("{hall}", "Main")
             .replace("{plan}", "Flex")
+            .replace("{team}", "Acme")
+            .replace("{pass}", "pas_0000000000000")
             .replace("{list}", "members")
             .replace("{desk}", "dsk_0000000000000")
             .replace("{user}", "usr_0000000000000")
@@ -435,6 +462,8 @@ fn body(path: &str) -> Option<Value> {
         "/api/v1/admin/spaces/{slug}/blocks" => {
             Some(json!({"desks": desks, "starts_at": from, "ends_at": to}))
         }
+        "/api/v1/me/team/invitations" => Some(json!({"email": "new@example.com"})),
+        "/api/v1/admin/users/{user}/passes" => Some(json!({"unit": "days", "amount": 1})),
         "/api/v1/admin/bookings/cancel" => {
             Some(json!({"space": "nevsky", "starts_at": from, "ends_at": to}))
         }

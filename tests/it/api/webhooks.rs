@@ -265,6 +265,30 @@ async fn events_are_delivered_in_order_with_standard_signatures() {
 }
 
 #[tokio::test]
+async fn events_about_memberships_go_only_to_a_webhook_that_names_them() {
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let (all, passes) = (Receiver::start().await, Receiver::start().await);
+    make(&app, json!({"url": all.url})).await;
+    make(
+        &app,
+        json!({"url": passes.url, "events": ["pass_given", "booked"]}),
+    )
+    .await;
+    let leader = Leader::begin(&app);
+    let pass = post("/api/v1/admin/users/anna@example.com/passes").token(OPERATOR);
+    app.succeeds(pass.json(&json!({"unit": "days", "amount": 1})))
+        .await;
+    app.book(&anna, &app.desks().await[0], "10:00", "12:00")
+        .await;
+    all.has_taken(1).await;
+    passes.has_taken(2).await;
+    leader.end().await;
+    assert_eq!(all.kinds(), ["booked"]);
+    assert_eq!(passes.kinds(), ["pass_given", "booked"]);
+}
+
+#[tokio::test]
 async fn a_leader_that_dies_loses_nothing_and_repeats_under_the_same_id() {
     let app = Fixture::with_space().await;
     let (anna, desks) = (app.member("anna@example.com").await, app.desks().await);

@@ -8,7 +8,7 @@ use super::processes::{Cluster, OPERATOR};
 
 const ROUNDS: usize = 12;
 
-async fn change(cluster: &Cluster, path: &str, body: &Value) {
+pub(super) async fn change(cluster: &Cluster, path: &str, body: &Value) {
     let call = cluster.call(1, Method::PATCH, path, Some(OPERATOR), None, Some(body));
     let response = call.await.expect("the node answers");
     assert_eq!(response.status, 200, "{response:?}");

@@ -3,6 +3,7 @@
 //! Each test has its own folder, its own free ports and its own nodes, which end with the test, whatever its outcome.
 
 mod admin;
+mod allowances;
 mod archive;
 mod bookings;
 mod commands;

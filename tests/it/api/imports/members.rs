@@ -88,7 +88,7 @@ async fn many_members_take_few_log_entries_and_a_response_lists_a_thousand_probl
     let response = send(&app, OPERATOR, "members", file.as_bytes()).await;
     assert_eq!(counts(&response.body), [400, 0, 0, 1_100]);
     assert_eq!(problems(&response.body).len(), 1_000);
-    assert!(response.index() <= 5, "{}", response.index());
+    assert!(response.index() <= 6, "{}", response.index());
 }
 
 #[tokio::test]

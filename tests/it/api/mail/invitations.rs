@@ -64,3 +64,63 @@ async fn without_passwords_an_invitation_leads_to_the_sign_in_page() {
         "{text}"
     );
 }
+
+#[tokio::test]
+async fn a_team_invitation_a_pass_and_overage_are_emailed() {
+    let app = Fixture::with_space().await;
+    let anna = app.member("anna@example.com").await;
+    let admin = |path: &str, body| {
+        post(&format!("/api/v1/admin/{path}"))
+            .token(OPERATOR)
+            .json(&body)
+    };
+    let none = json!({"unit": "days", "amount": 0, "overage": true});
+    app.succeeds(admin(
+        "teams",
+        json!({"name": "Acme <Ltd>", "allowances": [none]}),
+    ))
+    .await;
+    let manager =
+        json!({"team": "Acme <Ltd>", "manages_team": true, "display_name": "spam.example"});
+    app.succeeds(
+        patch("/api/v1/admin/users/anna@example.com")
+            .token(OPERATOR)
+            .json(&manager),
+    )
+    .await;
+    app.succeeds(
+        post("/api/v1/me/team/invitations")
+            .token(&anna)
+            .json(&json!({"email": "new@example.com"})),
+    )
+    .await;
+    app.book(&anna, &app.desks().await[0], "10:00", "11:00")
+        .await;
+    let pass = json!({"unit": "days", "amount": 5, "kinds": ["desk"], "expires_on": "2026-06-30"});
+    app.succeeds(admin("users/anna@example.com/passes", pass))
+        .await;
+
+    let transport = Arc::new(MockTransport::default());
+    let leader = Leader::begin(&app, Arc::clone(&transport) as _);
+    until("the emails", || transport.taken.lock().len() == 3).await;
+    leader.end().await;
+    let emails = transport.taken.lock().clone();
+    for (to, part) in [
+        ("new@example.com", "join the team Acme <Ltd>"),
+        ("new@example.com", "\nhttps://mesto.example/team\n"),
+        ("anna@example.com", "The rest is counted as overage."),
+        ("anna@example.com", "5 days, Desk, valid until 30 June 2026"),
+    ] {
+        assert!(
+            emails
+                .iter()
+                .any(|it| it.to == to && it.text.contains(part)),
+            "{part}"
+        );
+    }
+    assert!(
+        emails
+            .iter()
+            .all(|it| !it.html.contains("<Ltd>") && !it.text.contains("spam"))
+    );
+}

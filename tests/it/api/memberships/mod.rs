@@ -1,8 +1,14 @@
-//! Tests of memberships: plans, assigned desks, and usage by member.
+//! Tests of memberships: plans, allowances, passes, teams, assigned desks, and usage by member.
 
+mod allowances;
 mod assignments;
+mod club;
 mod months;
+mod passes;
 mod plans;
+mod statement;
+mod teams;
+mod terms;
 mod usage;
 
 use serde_json::{Value, json};

@@ -202,6 +202,8 @@ fn request(
         ("{message}", "x"),
         ("{block}", "x"),
         ("{plan}", "x"),
+        ("{team}", "x"),
+        ("{pass}", "x"),
         ("{list}", "members"),
         ("{zone}", "x"),
         ("{action}", "x"),

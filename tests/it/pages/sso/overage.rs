@@ -61,3 +61,21 @@ async fn a_new_account_with_a_withheld_claim_is_a_member_with_the_default_plan()
         (&json!("member"), &plans[1])
     );
 }
+
+#[tokio::test]
+async fn the_team_claim_names_a_team_and_a_withheld_one_keeps_it() {
+    let setup = Setup::new().await;
+    let team = post("/api/v1/admin/teams")
+        .token(OPERATOR)
+        .json(&json!({"name": "Acme"}));
+    let team = setup.app.succeeds(team).await["id"].clone();
+    setup.change(json!({"team_claim": "groups"})).await;
+    setup.provider.mock.lock().userinfo = person("1", ANNA);
+    for (claims, expected) in [
+        (anna_with("groups", json!(["all", "/acme"])), &team),
+        (overage(), &team),
+        (anna_with("groups", json!(["all"])), &Value::Null),
+    ] {
+        assert_eq!(&setup.account(&claims).await["team"], expected, "{claims}");
+    }
+}

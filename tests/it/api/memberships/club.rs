@@ -1,0 +1,257 @@
+//! A space in Berlin with a desk and a room, and short calls for the tests of allowances. It is Monday, 2 March 2026.
+
+use serde_json::{Value, json};
+
+use super::{berlin, book, id};
+use crate::api::{
+    fixture::{Fixture, OPERATOR, Response, get, patch, post},
+    imports,
+};
+
+pub(super) struct Club {
+    pub(super) app: Fixture,
+    pub(super) desk: String,
+    pub(super) room: String,
+}
+
+pub(super) fn days(amount: u32, kind: &str) -> Value {
+    json!({"unit": "days", "amount": amount, "kinds": [kind]})
+}
+
+pub(super) fn hours(amount: u32, kind: &str) -> Value {
+    json!({"unit": "hours", "amount": amount, "kinds": [kind]})
+}
+
+pub(super) fn with_overage(mut allowance: Value) -> Value {
+    allowance["overage"] = true.into();
+    allowance
+}
+
+pub(super) fn email(name: &str) -> String {
+    format!("{name}@example.com")
+}
+
+/// A local date of 2026 such as `03-10`, and an hour after its midnight by the clock.
+pub(super) fn local(date: &str, hour: i64) -> String {
+    let midnight: jiff::civil::DateTime = format!("2026-{date}T00:00").parse().expect("a date");
+    let at = midnight + jiff::SignedDuration::from_hours(hour);
+    at.in_tz("Europe/Berlin")
+        .expect("a zone")
+        .timestamp()
+        .to_string()
+}
+
+impl Club {
+    pub(super) async fn new(members: &[&str]) -> Self {
+        let app = Fixture::new();
+        let (desk, room) = berlin(&app).await;
+        for name in members {
+            app.register(&email(name)).await;
+        }
+        Self { app, desk, room }
+    }
+
+    pub(super) async fn token(&self, name: &str) -> String {
+        self.app.access(&email(name)).await
+    }
+
+    pub(super) async fn admin_post(&self, path: &str, body: &Value) -> Response {
+        self.app
+            .send(
+                post(&format!("/api/v1/admin/{path}"))
+                    .token(OPERATOR)
+                    .json(body),
+            )
+            .await
+    }
+
+    pub(super) async fn admin_patch(&self, path: &str, body: &Value) -> Response {
+        self.app
+            .send(
+                patch(&format!("/api/v1/admin/{path}"))
+                    .token(OPERATOR)
+                    .json(body),
+            )
+            .await
+    }
+
+    pub(super) async fn change(&self, path: &str, body: Value) -> Value {
+        succeeded(self.admin_patch(path, &body).await)
+    }
+
+    pub(super) async fn read(&self, path: &str) -> Value {
+        self.app
+            .succeeds(get(&format!("/api/v1/admin/{path}")).token(OPERATOR))
+            .await
+    }
+
+    pub(super) async fn set(&self, name: &str, body: Value) -> Value {
+        self.change(&format!("users/{}", email(name)), body).await
+    }
+
+    /// Gives a member a plan of their own, which has their name.
+    pub(super) async fn plan(&self, name: &str, allowances: &[Value]) {
+        self.app
+            .give_plan(
+                &email(name),
+                &json!({"name": name, "allowances": allowances}),
+            )
+            .await;
+    }
+
+    /// Creates the team Acme, which its first member manages.
+    pub(super) async fn team(&self, members: &[&str], allowances: &[Value]) {
+        succeeded(
+            self.admin_post("teams", &json!({"name": "Acme", "allowances": allowances}))
+                .await,
+        );
+        for (at, name) in members.iter().enumerate() {
+            self.set(name, json!({"team": "acme", "manages_team": at == 0}))
+                .await;
+        }
+    }
+
+    pub(super) async fn pass(&self, name: &str, pass: Value) -> Value {
+        succeeded(
+            self.admin_post(&format!("users/{}/passes", email(name)), &pass)
+                .await,
+        )
+    }
+
+    pub(super) async fn try_book(
+        &self,
+        name: &str,
+        place: &str,
+        date: &str,
+        (from, to): (i64, i64),
+    ) -> Response {
+        let call = book(
+            &self.token(name).await,
+            place,
+            &local(date, from),
+            &local(date, to),
+        );
+        self.app.send(call).await
+    }
+
+    /// Returns the booking's id.
+    pub(super) async fn book(
+        &self,
+        name: &str,
+        place: &str,
+        date: &str,
+        hours: (i64, i64),
+    ) -> String {
+        id(&succeeded(self.try_book(name, place, date, hours).await)).to_owned()
+    }
+
+    pub(super) async fn is_refused(
+        &self,
+        name: &str,
+        place: &str,
+        date: &str,
+        hours: (i64, i64),
+    ) -> Value {
+        let response = self.try_book(name, place, date, hours).await;
+        response.is_problem(409, "quota_exceeded");
+        response.body["quota"].clone()
+    }
+
+    pub(super) async fn try_move(
+        &self,
+        name: &str,
+        booking: &str,
+        date: &str,
+        (from, to): (i64, i64),
+    ) -> Response {
+        let body = json!({"starts_at": local(date, from), "ends_at": local(date, to)});
+        let call = patch(&format!("/api/v1/bookings/{booking}")).token(&self.token(name).await);
+        self.app.send(call.json(&body)).await
+    }
+
+    pub(super) async fn cancel(&self, name: &str, booking: &str) {
+        let call = post(&format!("/api/v1/bookings/{booking}/cancel"));
+        self.app.succeeds(call.token(&self.token(name).await)).await;
+    }
+
+    /// Imports bookings of 9:00 to 11:00.
+    pub(super) async fn import(&self, name: &str, label: &str, dates: &[&str]) {
+        let row = |date: &&str| {
+            format!(
+                "{},{label},{},{}\n",
+                email(name),
+                local(date, 9),
+                local(date, 11)
+            )
+        };
+        let file = "email,desk,start,end\n".to_owned() + &dates.iter().map(row).collect::<String>();
+        let report = imports::send(&self.app, OPERATOR, "bookings", file.as_bytes()).await;
+        assert_eq!(report.body["created"], dates.len(), "{report:?}");
+    }
+
+    /// Each allowance of a month as `source used/amount`, with `+overage` if there is any.
+    pub(super) async fn balances(&self, name: &str, month: &str) -> String {
+        let call =
+            get(&format!("/api/v1/me/plan?month=2026-{month}")).token(&self.token(name).await);
+        let body = self.app.succeeds(call).await;
+        let show = |it: &Value| {
+            let (used, amount) = (&it["used"], &it["amount"]);
+            assert_eq!(
+                it["left"].as_f64(),
+                amount
+                    .as_f64()
+                    .map(|all| all - used.as_f64().expect("a number")),
+                "{it}"
+            );
+            let over = if it["overage_used"] == 0 {
+                String::new()
+            } else {
+                format!("+{}", it["overage_used"])
+            };
+            format!(
+                "{} {used}/{amount}{over}",
+                it["source"].as_str().expect("a source")
+            )
+        };
+        Vec::from_iter(
+            body["allowances"]
+                .as_array()
+                .expect("allowances")
+                .iter()
+                .map(show),
+        )
+        .join(", ")
+    }
+
+    /// Sets the clock, and lets the timers fire.
+    pub(super) async fn go_to(&self, date: &str, hour: i64) {
+        let then: jiff::Timestamp = local(date, hour).parse().expect("a time");
+        self.app
+            .clock
+            .advance_ms(then.as_millisecond().unsigned_abs() - self.app.service.now_ms());
+        self.app.service.fire_due_timers().await;
+    }
+
+    /// The lines of the statement's CSV file, without its header.
+    pub(super) async fn statement(&self, month: &str) -> Vec<String> {
+        let call = get(&format!(
+            "/api/v1/admin/exports/statement?month=2026-{month}"
+        ))
+        .token(OPERATOR);
+        let file = self.app.send(call).await;
+        assert_eq!(file.status, 200, "{file:?}");
+        let without_month = |line: &str| {
+            line.split_once(',')
+                .expect("cells")
+                .1
+                .replace("@example.com", "")
+        };
+        file.text.lines().skip(1).map(without_month).collect()
+    }
+}
+
+#[track_caller]
+pub(super) fn succeeded(response: Response) -> Value {
+    assert!(response.status.is_success(), "{response:?}");
+    response.body
+}
