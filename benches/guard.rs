@@ -52,6 +52,8 @@ const PIECES: &[Piece] = &[
     ("apply-booking", || booking_among(FEW_DAYS)),
     ("apply-booking-among-many", || booking_among(MANY_DAYS)),
     ("apply-cancelling", cancelling),
+    ("apply-booking-in-team-of-5", || booking_in_team(5)),
+    ("apply-booking-in-team-of-500", || booking_in_team(500)),
     ("apply-booking-on-disk", booking_on_disk),
     ("http-booking", || Node::new().booking()),
     ("http-refusal", || Node::new().refusal()),
@@ -98,6 +100,19 @@ fn booking_among(days: u64) -> Work {
     let mut n = 0;
     Box::new(move || {
         let bytes = space.create(n);
+        n += 1;
+        let reply = decode_reply(&space.submit(&bytes)).expect("a reply");
+        assert!(reply.result.is_ok(), "{reply:?}");
+    })
+}
+
+/// The same five members book, whatever the size of their team.
+fn booking_in_team(members: usize) -> Work {
+    let mut space = Space::booked_for(FEW_DAYS);
+    space.form_team(members);
+    let mut n = 0;
+    Box::new(move || {
+        let bytes = space.create(n / 5 * support::DESKS + n % 5);
         n += 1;
         let reply = decode_reply(&space.submit(&bytes)).expect("a reply");
         assert!(reply.result.is_ok(), "{reply:?}");

@@ -13,9 +13,19 @@ use mesto_booking::{
         layout::{DeskDraft, HallDraft, Plan, Point, Rules, SpaceDetails},
     },
 };
+use mesto_booking::{
+    accounts::account::DetailsChange,
+    format::{Added, Since},
+    memberships::{
+        MembershipCommand,
+        allowance::{Allowance, Kinds, MAX_AMOUNT, Unit},
+        team::TeamChange,
+        terms::MembershipChange,
+    },
+};
 
-const DESKS: u64 = 200;
-const USERS: u64 = 300;
+pub(crate) const DESKS: u64 = 200;
+const USERS: usize = 300;
 const HOURS_PER_DAY: u64 = 8;
 const DAY_ZERO: u64 = 20_003;
 
@@ -39,7 +49,13 @@ impl Space {
             users: Vec::new(),
         };
         this.lay_out();
-        for number in 0..USERS {
+        this.register_up_to(USERS);
+        this.fill(days);
+        this
+    }
+
+    fn register_up_to(&mut self, count: usize) {
+        for number in self.users.len()..count {
             let command = Command::RegisterUser {
                 email: format!("user{number}@example.com")
                     .parse()
@@ -48,13 +64,11 @@ impl Space {
                 password_hash: PasswordHash::new("$fake$hash".to_owned()).expect("a good hash"),
                 invite: None,
             };
-            let Outcome::User(user) = this.must(command) else {
+            let Outcome::User(user) = self.must(command) else {
                 panic!("no user")
             };
-            this.users.push(user.id);
+            self.users.push(user.id);
         }
-        this.fill(days);
-        this
     }
 
     fn lay_out(&mut self) {
@@ -137,6 +151,58 @@ impl Space {
         }
     }
 
+    /// Puts the first users into one team with an allowance, to which their bookings are charged.
+    #[expect(
+        clippy::allow_attributes,
+        reason = "only some benchmarks leave it unused"
+    )]
+    #[allow(dead_code, reason = "not every benchmark has teams")]
+    pub(crate) fn form_team(&mut self, members: usize) {
+        let allowance = Allowance {
+            unit: Unit::Hours,
+            amount: Some(MAX_AMOUNT),
+            kinds: Kinds::default(),
+            overage: false,
+        };
+        let change = TeamChange {
+            name: "Team".parse().ok(),
+            allowances: Some(vec![allowance]),
+            zones: None,
+        };
+        let command = MembershipCommand::SaveTeam {
+            since: Since,
+            team: None,
+            change,
+            expected_version: None,
+        };
+        let Outcome::Team(team) = self.must(Command::Membership {
+            since: Since,
+            command,
+        }) else {
+            panic!("no team")
+        };
+        self.register_up_to(members);
+        let users = self.users[..members].to_vec();
+        for user in users {
+            let membership = MembershipChange {
+                team: Some(Some(team.id)),
+                ..MembershipChange::default()
+            };
+            let details = Added(Some(DetailsChange {
+                membership,
+                ..DetailsChange::default()
+            }));
+            self.must(Command::ChangeUser {
+                user,
+                role: None,
+                disabled: None,
+                plan: Added(None),
+                details,
+                expected_version: None,
+            });
+        }
+    }
+
     pub(crate) fn row(&self, desk: u64, hour: u64) -> ImportRow {
         let number = |n: u64| usize::try_from(n).expect("a small number");
         let interval = hour_of(hour);
@@ -145,7 +211,7 @@ impl Space {
             desk: self.desks[number(desk)],
             interval,
             slots: 1,
-            local: local(),
+            local: local(interval),
         }
     }
 
@@ -212,13 +278,17 @@ pub(crate) fn hour_of(hour: u64) -> Interval {
     Interval::new(starts, starts.plus_ms(HOUR_MS)).expect("an hour")
 }
 
-/// Returns a fixed local time, because its value does not affect the measured work.
-fn local() -> LocalStart {
-    LocalStart {
-        date: LocalDate::new(2026, 1, 1).expect("a date"),
-        minute: 600,
-        clock_change: Default::default(),
-    }
+/// The local start of an interval. The space is in UTC.
+fn local(interval: Interval) -> LocalStart {
+    let (starts, epoch) = (
+        interval.starts(),
+        LocalDate::new(1970, 1, 1).expect("a date"),
+    );
+    let minute = u16::try_from(starts.as_ms() % DAY_MS / 60_000).expect("a minute of a day");
+    LocalStart::new(
+        epoch.plus_days(starts.day().number()).expect("a date"),
+        minute,
+    )
 }
 
 pub(crate) fn create(space: SpaceId, desk: DeskId, interval: Interval) -> Command {
@@ -231,7 +301,7 @@ pub(crate) fn create(space: SpaceId, desk: DeskId, interval: Interval) -> Comman
         grid: Ok(Grid { slots: 1 }),
         bookable_from: Instant::EPOCH,
         week,
-        local: local(),
+        local: local(interval),
     };
     Command::CreateBooking {
         for_user: None,
