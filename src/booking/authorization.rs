@@ -240,7 +240,7 @@ fn check_verified(store: &dyn Store, actor: Actor, user: &User) -> Result<(), Re
     let is_for_oneself = actor == Actor::Member(user.id);
     if is_for_oneself
         && user.email_verified_at.is_none()
-        && keys::SETTINGS.get_or_default(store).verify_email
+        && keys::settings::read(store, |it| it.verify_email)
     {
         return Err(Refusal::EmailUnverified);
     }

@@ -71,13 +71,27 @@ fn versioned<T: Serialize>(version: u8, value: &T) -> Vec<u8> {
     format::within(needed, || write(&[WITH_FORMAT, number, version], value)).0
 }
 
+/// A writer that appends single bytes, which most fields are, without a call of `memcpy`.
+struct Output(Vec<u8>);
+
+impl bincode::enc::write::Writer for Output {
+    #[inline]
+    fn write(&mut self, bytes: &[u8]) -> Result<(), bincode::error::EncodeError> {
+        match bytes {
+            [byte] => self.0.push(*byte),
+            _ => self.0.extend_from_slice(bytes),
+        }
+        Ok(())
+    }
+}
+
 fn write<T: Serialize>(header: &[u8], value: &T) -> Vec<u8> {
-    let mut bytes = Vec::with_capacity(128);
-    bytes.extend_from_slice(header);
-    bincode::serde::encode_into_std_write(value, &mut bytes, bincode::config::standard()).expect(
+    let mut output = Output(Vec::with_capacity(128));
+    output.0.extend_from_slice(header);
+    bincode::serde::encode_into_writer(value, &mut output, bincode::config::standard()).expect(
         "a vector takes all bytes, and the domain's types all have lengths known in advance",
     );
-    bytes
+    output.0
 }
 
 /// The format that an encoded value needs.

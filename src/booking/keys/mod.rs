@@ -52,6 +52,7 @@ pub(crate) mod passwords_off;
 pub(crate) mod pending_work;
 pub(crate) mod provisional_start;
 pub(crate) mod session_by_token;
+pub(crate) mod settings;
 pub(crate) mod space;
 mod table;
 mod tables;

@@ -1,0 +1,20 @@
+//! A cache of the decoded settings, which every booking reads.
+
+use crate::{settings::Settings, store::Store};
+use std::cell::RefCell;
+
+/// Reads a part of the settings. They are decoded only if their stored bytes differ from the last ones, so no result depends on the cache.
+pub(crate) fn read<T>(store: &dyn Store, part: fn(&Settings) -> T) -> T {
+    thread_local! {
+        static CACHE: RefCell<Option<(Vec<u8>, Settings)>> = RefCell::default();
+    }
+    let (key, mut found) = ([super::SETTINGS.kind], None);
+    store.visit(&key, &mut |bytes| {
+        CACHE.with_borrow_mut(|cache| {
+            cache.take_if(|(cached, _)| cached != bytes);
+            let decode = || (bytes.to_vec(), super::read(&key, bytes));
+            found = Some(part(&cache.get_or_insert_with(decode).1));
+        });
+    });
+    found.unwrap_or_else(|| part(&Settings::default()))
+}
