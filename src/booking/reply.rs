@@ -666,7 +666,7 @@ impl std::fmt::Display for Quota {
                 let (kind, Left { days, minutes }) = (kind.name(), left);
                 write!(
                     f,
-                    "left for the kind {kind} in {month} are {days} days and {minutes} minutes"
+                    "all {kind} allowances together have {days} days and {minutes} minutes left in {month}"
                 )
             }
         }

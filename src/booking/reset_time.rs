@@ -9,11 +9,12 @@ use serde::de::DeserializeOwned;
 
 use crate::{
     accounts::{
-        account::Session,
+        account::{Session, User, UserStatus},
         invite::Invite,
         sso::LinkedIdentity,
         token::{ApiToken, OneTimeToken},
     },
+    ids::UserId,
     instant::Instant,
     keys::{
         self,
@@ -21,7 +22,13 @@ use crate::{
         timer::{Timer, TimerKind},
     },
     mail::FailedEmail,
-    store::{Order, StoreMut},
+    memberships::{
+        month::booked_from,
+        settlement::{Cause, settle},
+        team::{TEAM_INVITATION_TTL_MS, TeamInvitation},
+    },
+    statistics::Month,
+    store::{Order, Store, StoreMut},
     webhooks::Webhook,
 };
 
@@ -65,7 +72,59 @@ pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
             progress.due = progress.due.min(now);
         },
     );
+    reset_memberships(store, now);
     resume_pending_work(store, now);
+}
+
+/// A change of terms that was made at the wrong time holds from the current month on.
+fn reset_memberships(store: &mut dyn StoreMut, now: Instant) {
+    let month = Month::in_utc_at(now);
+    // The history of an erased account ends with the month of its erasure.
+    let is_erased = |store: &dyn Store, id| {
+        keys::USER
+            .get(store, UserId::from_number(id))
+            .is_some_and(|it| it.status == UserStatus::Erased)
+    };
+    for kind in [
+        keys::FORMER_MEMBERSHIP.kind,
+        keys::FORMER_PLAN.kind,
+        keys::FORMER_TEAM.kind,
+    ] {
+        for (key, value) in store.scan(&[kind], &keys::after(&[kind]), Order::Ascending, usize::MAX)
+        {
+            let (owner, until) = key.split_last_chunk().expect("the key ends with a month");
+            let first = if is_erased(store, keys::number_at(&key, 1)) {
+                month.next()
+            } else {
+                month
+            };
+            if (first..Month::LAST).contains(&Month::from_number(u32::from_be_bytes(*until))) {
+                let last = [owner, &(first.number() - 1).to_be_bytes()].concat();
+                store.delete(&key);
+                if store.get(&last).is_none() {
+                    store.put(&last, value);
+                }
+            }
+        }
+    }
+    update(store, keys::USER.kind, |user: &mut User| {
+        if let Some(team) = &mut user.team.0 {
+            team.joined_at = team.joined_at.min(now);
+        }
+    });
+    update(
+        store,
+        keys::TEAM_INVITATION.kind,
+        |it: &mut TeamInvitation| {
+            it.expires_at = it.expires_at.min(now.plus_ms(TEAM_INVITATION_TTL_MS));
+        },
+    );
+    let has_terms = |user: &User| user.status != UserStatus::Erased;
+    for user in keys::USER.all(store).into_iter().filter(has_terms) {
+        for month in booked_from(store, user.id, month) {
+            settle(store, (user.id, month), Cause::NewTerms, &|_| {});
+        }
+    }
 }
 
 /// Keeps the lifetime of something that was created in the future, and starts it now.

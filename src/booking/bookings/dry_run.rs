@@ -19,6 +19,7 @@ use crate::{
     keys,
     memberships::{
         balance::{Proposal, Use},
+        charges::Source,
         month::Booked,
     },
     reply::Refusal,
@@ -322,12 +323,22 @@ pub fn uses(
             .payer()
             .map(|user| (user, occupant.booking.as_ref().map(Booked::from)));
     }
-    Ok(payer.map_or_else(Vec::new, |(user, replaced)| {
-        Proposal {
-            user,
-            replaced,
-            added: &added,
-        }
-        .uses(store)
-    }))
+    let Some((user, replaced)) = payer else {
+        return Ok(Vec::new());
+    };
+    let mut uses = Proposal {
+        user,
+        replaced,
+        added: &added,
+    }
+    .uses(store);
+    // A team's manager does not see a member's own passes.
+    let (authority, desk) = (
+        authority(store, question.actor)?,
+        keys::DESK.get(store, question.desk),
+    );
+    if !authority.covers(user) && !desk.is_some_and(|desk| authority.manages(desk.space)) {
+        uses.retain(|it| !matches!(it.after.source, Source::Pass(_)));
+    }
+    Ok(uses)
 }

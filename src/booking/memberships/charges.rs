@@ -92,6 +92,8 @@ pub struct Day {
     pub(crate) pass_minutes: MinutesByKind,
     /// The log index at which such minutes were last added. A pass that was given later is not spent on them.
     pub(crate) booked_index: u64,
+    /// Whether a pass has ever paid for it. It then may again, whatever the member's terms were in between.
+    pub(crate) had_pass: bool,
 }
 
 impl Day {
@@ -102,11 +104,20 @@ impl Day {
             charges: Vec::new(),
             pass_minutes: MinutesByKind::default(),
             booked_index: 0,
+            had_pass: false,
         }
     }
 
     pub(crate) fn minutes(&self, kind: DeskKind) -> u16 {
         minutes_of(&self.charges, kind)
+    }
+
+    pub(crate) fn minutes_on_passes(&self, kind: DeskKind) -> u16 {
+        let on_passes = self
+            .charges
+            .iter()
+            .filter(|it| it.kind == kind && matches!(it.allowance.source, Source::Pass(_)));
+        on_passes.map(|it| it.minutes).sum()
     }
 
     pub(crate) fn spends_a_pass(&self) -> bool {
@@ -159,13 +170,25 @@ pub(crate) struct Available {
 pub(crate) struct Budget(pub(crate) Vec<Available>);
 
 impl Budget {
-    /// Whether a charge was made to a team that the member has left, or to a pass that was removed. It stays there.
+    /// Whether a charge stays where it is: it was made to a team that the member has left, to a pass that was removed, or to a pass for
+    /// a kind that has no limit any more.
     pub(crate) fn is_final(&self, charge: &Charge, team: Option<TeamId>) -> bool {
+        let limits = |it: &Available| {
+            !matches!(it.key.source, Source::Pass(_)) && it.key.kinds.includes(charge.kind)
+        };
         match charge.allowance.source {
             Source::Plan => false,
             Source::Team(own) => Some(own) != team,
-            Source::Pass(_) => self.0.iter().all(|it| it.key != charge.allowance),
+            Source::Pass(_) => {
+                self.0.iter().all(|it| it.key != charge.allowance) || !self.0.iter().any(limits)
+            }
         }
+    }
+
+    /// Whether a pass was given after a log index.
+    pub(crate) fn has_pass_after(&self, index: u64) -> bool {
+        let is_later = |it: &Available| matches!(it.key.source, Source::Pass(id) if ids::index_of(id.number()) > index);
+        self.0.iter().any(is_later)
     }
 
     /// Gives back the charges of a day for which `is_kept` is false.
@@ -181,6 +204,7 @@ impl Budget {
                 included(&day.charges, available.key) - included(&charges, available.key);
         }
         day.charges = charges;
+        day.had_pass |= day.spends_a_pass();
     }
 
     /// Charges a day anew for these minutes. Its own charges are given back first, so it never ends up worse than it was.

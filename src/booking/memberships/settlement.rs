@@ -215,6 +215,8 @@ fn charge_all(budget: &mut Budget, days: &mut [Wanted], terms: &Terms, cause: Ca
     let (mut shrunk, mut grown) = (Vec::new(), Vec::new());
     for (at, Wanted { day, minutes, .. }) in days.iter_mut().enumerate() {
         let (mut shrinks, mut grows) = (false, false);
+        let has_new_pass = budget.has_pass_after(day.booked_index);
+        let on_passes = DeskKind::ALL.map(|kind| day.minutes_on_passes(kind));
         for kind in DeskKind::ALL {
             let (old, new) = (day.minutes(kind), minutes[kind as usize]);
             let added = if terms.limits(kind) {
@@ -222,11 +224,16 @@ fn charge_all(budget: &mut Budget, days: &mut [Wanted], terms: &Terms, cause: Ca
             } else {
                 0
             };
-            let for_passes = &mut day.pass_minutes[kind as usize];
             if let (Cause::Booked(index), 1..) = (cause, added) {
-                (*for_passes, day.booked_index) = (for_passes.saturating_add(added), index);
+                // A new pass pays for the added time, and not for the day's earlier overage.
+                if has_new_pass && !grows {
+                    day.pass_minutes = on_passes;
+                }
+                day.pass_minutes[kind as usize] =
+                    day.pass_minutes[kind as usize].saturating_add(added);
+                day.booked_index = index;
             }
-            *for_passes = new.min(*for_passes);
+            day.pass_minutes[kind as usize] = new.min(day.pass_minutes[kind as usize]);
             (shrinks, grows) = (shrinks || new < old, grows || added > 0);
         }
         if grows {
@@ -235,7 +242,7 @@ fn charge_all(budget: &mut Budget, days: &mut [Wanted], terms: &Terms, cause: Ca
             shrunk.push(at);
         }
         if cause == Cause::NewTerms {
-            if !day.spends_a_pass() {
+            if !day.had_pass {
                 day.pass_minutes = MinutesByKind::default();
             }
             budget.release(day, |budget, charge| {

@@ -121,10 +121,10 @@ impl User {
 /// The plan of the users who have none.
 #[must_use]
 pub fn default_plan(store: &dyn Store) -> Option<MembershipPlanId> {
-    keys::SETTINGS.get(store)?.default_plan.0
+    keys::settings::read(store, |it| it.default_plan.0)
 }
 
-fn default_plan_in(store: &dyn Store, month: Month) -> Option<MembershipPlanId> {
+pub(crate) fn default_plan_in(store: &dyn Store, month: Month) -> Option<MembershipPlanId> {
     let former = keys::FORMER_MEMBERSHIP.first_from(store, UserId::NOBODY, month);
     former.map_or_else(|| default_plan(store), |(plan, _)| plan)
 }

@@ -111,9 +111,10 @@ pub fn has_charges(store: &dyn Store, user: UserId, month: Month) -> bool {
     keys::SETTLED_MONTH.get(store, (month, user)).is_some()
 }
 
-/// Whether a user's history has a plan or a team for a past month.
+/// Whether an erased user had a plan, the default plan or a team in a month.
 #[must_use]
 pub fn had_membership(store: &dyn Store, user: UserId, month: Month) -> bool {
+    let has_default = || crate::memberships::terms::default_plan_in(store, month).is_some();
     let former = keys::FORMER_MEMBERSHIP.first_from(store, user, month);
-    former.is_some_and(|both| both != (None, None))
+    former.is_some_and(|both| both != (None, None) || has_default())
 }

@@ -87,10 +87,9 @@ impl Resolver for Members {
         let phone = phone.map(|phone| parse(Field::Phone, phone)).transpose()?;
         let plan = row.plan.as_deref().map(|name| self.plan(name));
         let plan = plan.transpose()?;
-        let team = row
-            .team
-            .as_deref()
-            .filter(|_| format::has_allowances(service.replica.format()));
+        let team = row.team.as_deref().filter(|name| {
+            !is_placeholder(name) && format::has_allowances(service.replica.format())
+        });
         let team = team.map(|name| self.team(name)).transpose()?;
         if let Some(first) = self.first_rows.get(&email).filter(|it| **it != number) {
             return Err(RowError::duplicate(Field::Email, "address", *first).into());
@@ -232,4 +231,10 @@ pub(super) fn for_each_user(
             return Ok(());
         }
     }
+}
+
+/// Whether a company's cell only says that there is none, as `-` and `N/A` do.
+fn is_placeholder(cell: &str) -> bool {
+    let letters: String = cell.chars().filter(|it| it.is_alphanumeric()).collect();
+    ["", "na", "none", "null"].contains(&letters.to_lowercase().as_str())
 }

@@ -79,14 +79,20 @@ impl Entry<'_> {
                 if let (Source::Team(team), Cover::Included, ..0) =
                     (allowance.source, cover, difference)
                 {
-                    teams.push(team);
+                    teams.push((team, month.1));
                 }
             }
         }
         teams.sort_unstable();
         teams.dedup();
-        // A colleague may be waiting for what the team got back.
-        for team in teams {
+        // What the team got back covers its overage first. A colleague may be waiting for the rest.
+        for (team, month) in teams {
+            let sum = keys::TEAM_MONTH
+                .get(self.store, (month, team))
+                .unwrap_or_default();
+            if sum.keys().any(|(_, cover)| *cover != Cover::Included) {
+                self.resettle(Affected::Team(team), month, None);
+            }
             self.retry_waits_later(Some(team));
         }
     }

@@ -9,6 +9,7 @@ mod teams;
 mod terms;
 
 use super::Entry;
+use crate::format;
 use crate::{
     accounts::account::User,
     keys,
@@ -66,6 +67,11 @@ impl Entry<'_> {
 
     /// Takes the plan, the team, the passes and the desks from an account whose status has become erased. The caller saves the account.
     pub(super) fn end_membership(&mut self, user: &mut User) {
+        // This month is still to be invoiced by its terms.
+        if format::has_allowances(self.stamp.format) {
+            let (month, last) = (self.month(), (user.plan.0, user.team()));
+            keys::FORMER_MEMBERSHIP.keep_before(self.store, user.id, month.next(), &last);
+        }
         self.set_plan(user, None);
         let nothing = MembershipChange {
             team: Some(None),

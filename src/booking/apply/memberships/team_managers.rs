@@ -128,6 +128,19 @@ impl Entry<'_> {
         }
     }
 
+    /// An invitation ends when its user joins or leaves the team in another way, so that it cannot undo a removal.
+    pub(super) fn withdraw_team_invitations_to(&mut self, user: &User, teams: [Option<TeamId>; 2]) {
+        let invitations = user
+            .email
+            .as_ref()
+            .map(|it| crate::query::team_invitations_to(self.store, it));
+        for invitation in invitations.unwrap_or_default() {
+            if teams.contains(&Some(invitation.team)) {
+                self.remove_team_invitation(invitation.id);
+            }
+        }
+    }
+
     /// Erases an address from the invitations of all teams.
     pub(in crate::apply) fn forget_team_invitations_to(&mut self, email: &Email) {
         if format::has_allowances(self.stamp.format) {

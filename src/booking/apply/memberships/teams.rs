@@ -144,6 +144,7 @@ impl Entry<'_> {
         }
         if kept.is_none() {
             self.begin_new_terms(user, self.month());
+            self.withdraw_team_invitations_to(user, [user.team(), team]);
             if let Some(old) = old {
                 keys::MEMBER_OF_TEAM.remove(self.store, (old.team, user.id));
                 self.count_team_members(old.team, |members| members - 1);

@@ -98,3 +98,51 @@ fn time_reset_caps_token_access_from_a_future_sign_in() {
     let lapsed = |days| query::have_tokens_lapsed(&world.store, now.plus_ms(days * DAY_MS), user);
     assert_eq!([6, 7].map(lapsed), [false, true]);
 }
+
+#[test]
+fn a_change_of_terms_at_the_wrong_time_holds_from_the_current_month() {
+    use mesto_booking::{
+        format::Since,
+        memberships::{MembershipCommand, team::TeamChange, terms::team_grant},
+        statistics::Month,
+    };
+    let mut world = World::new();
+    let now = world.now;
+    let save = |world: &mut World, team, name: &str| {
+        let change = TeamChange {
+            name: name.parse().ok(),
+            ..TeamChange::default()
+        };
+        let command = MembershipCommand::SaveTeam {
+            since: Since,
+            team,
+            change,
+            expected_version: None,
+        };
+        match world.must(
+            Actor::Operator,
+            Command::Membership {
+                since: Since,
+                command,
+            },
+        ) {
+            Outcome::Team(team) => team.id,
+            other => panic!("{other:?}"),
+        }
+    };
+    let team = save(&mut world, None, "Old");
+    world.now = moment(366, 0);
+    save(&mut world, Some(team), "New");
+    reset_time(&mut world.store, now);
+    let month = Month::in_utc_at(now);
+    let name = |month| {
+        team_grant(&world.store, team, month)
+            .unwrap()
+            .name
+            .to_string()
+    };
+    assert_eq!(
+        [name(month.previous().unwrap()), name(month)],
+        ["Old", "New"]
+    );
+}

@@ -84,7 +84,8 @@ async fn charges_stay_with_the_team_that_a_member_has_left() {
 #[tokio::test]
 async fn new_allowances_reach_every_member_of_a_large_team_before_the_next_booking() {
     let club = Club::new(&["anna"]).await;
-    let mut members = "email,company\nanna@example.com,ACME\n".to_owned();
+    let mut members =
+        "email,company\nanna@example.com,ACME\nx@example.com,-\ny@example.com,N/A\n".to_owned();
     let mut bookings = "email,desk,start,end\n".to_owned();
     for number in 0..600 {
         members += &format!("m{number}@example.com,Acme\n");
@@ -101,6 +102,10 @@ async fn new_allowances_reach_every_member_of_a_large_team_before_the_next_booki
         assert_eq!(report.body["refused"], 0, "{report:?}");
     }
     assert_eq!(club.read("teams/acme").await["members"], 601);
+    assert_eq!(
+        club.read("teams").await["items"].as_array().map(Vec::len),
+        Some(1)
+    );
     for (amount, expected) in [(601, "team 600/601"), (500, "team 500/500+100")] {
         club.change("teams/acme", json!({"allowances": [hours(amount, "room")]}))
             .await;
@@ -119,7 +124,7 @@ async fn new_allowances_reach_every_member_of_a_large_team_before_the_next_booki
         &export.text[..200]
     );
     let again = imports::send(&club.app, OPERATOR, "members", export.text.as_bytes()).await;
-    assert_eq!(again.body["unchanged"], 601, "{again:?}");
+    assert_eq!(again.body["unchanged"], 603, "{again:?}");
 }
 
 #[tokio::test]
@@ -355,4 +360,68 @@ async fn bad_changes_of_teams_are_refused() {
         .succeeds(delete("/api/v1/admin/users/anna@example.com").token(OPERATOR))
         .await;
     club.app.succeeds(remove()).await;
+}
+
+#[tokio::test]
+async fn what_a_team_gets_back_covers_a_colleagues_overage() {
+    let club = Club::new(&["anna", "boris"]).await;
+    club.team(&["anna", "boris"], &[with_overage(hours(5, "room"))])
+        .await;
+    let first = club.book("anna", &club.room, "03-09", (9, 14)).await;
+    club.book("boris", &club.room, "03-10", (9, 12)).await;
+    assert_eq!(club.balances("anna", "03").await, "team 5/5+3");
+    club.cancel("anna", &first).await;
+    assert_eq!(club.balances("anna", "03").await, "team 3/5");
+}
+
+#[tokio::test]
+async fn an_old_invitation_does_not_undo_a_removal() {
+    let club = Club::new(&["anna", "boris"]).await;
+    club.team(&["anna"], &[]).await;
+    let invitation = club
+        .app
+        .succeeds(invite(&club.token("anna").await, "boris"))
+        .await;
+    club.set("boris", json!({"team": "acme"})).await;
+    club.set("boris", json!({"team": null})).await;
+    club.app
+        .send(accept(&club.token("boris").await, &invitation))
+        .await
+        .is_problem(404, "not_found");
+}
+
+#[tokio::test]
+async fn a_manager_neither_sees_nor_refunds_a_members_pass() {
+    let club = Club::new(&["anna", "boris"]).await;
+    club.team(&["anna", "boris"], &[hours(0, "room")]).await;
+    club.pass("boris", hours(4, "room")).await;
+    let question = json!({"desk": club.room, "user": email("boris"), "intervals": [{"starts_at": local("03-09", 9)}]});
+    for (name, source) in [("boris", json!("pass")), ("anna", Value::Null)] {
+        let call = post("/api/v1/bookings/check")
+            .token(&club.token(name).await)
+            .json(&question);
+        assert_eq!(club.app.succeeds(call).await["uses"][0]["source"], source);
+    }
+    club.book("boris", &club.room, "03-09", (9, 13)).await;
+    club.set("boris", json!({"team": null})).await;
+    assert_eq!(club.balances("boris", "03").await, "pass 4/4");
+    club.set("boris", json!({"team": "acme"})).await;
+    club.plan("boris", &[hours(9, "room")]).await;
+    assert_eq!(
+        club.balances("boris", "03").await,
+        "plan 4/9, team 0/0, pass 0/4"
+    );
+    club.set("boris", json!({"plan": null})).await;
+    assert_eq!(club.balances("boris", "03").await, "team 0/0, pass 4/4");
+}
+
+#[tokio::test]
+async fn a_new_pass_pays_only_for_the_time_that_is_added_to_a_day() {
+    let club = Club::new(&["anna"]).await;
+    club.team(&["anna"], &[with_overage(hours(0, "room"))])
+        .await;
+    club.book("anna", &club.room, "03-09", (9, 13)).await;
+    club.pass("anna", hours(10, "room")).await;
+    club.book("anna", &club.room, "03-09", (15, 16)).await;
+    assert_eq!(club.balances("anna", "03").await, "team 0/0+4, pass 1/10");
 }

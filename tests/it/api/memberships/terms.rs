@@ -200,3 +200,16 @@ async fn erasure_keeps_the_month_to_invoice_and_anonymising_gives_no_pass_back()
         assert_eq!(club.balances("boris", "06").await, "plan 0/0, pass 2/2");
     }
 }
+
+#[tokio::test]
+async fn an_erased_member_is_invoiced_for_their_last_month_and_no_longer() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[]).await;
+    let erase = crate::api::fixture::delete("/api/v1/admin/users/anna@example.com");
+    club.app
+        .succeeds(erase.token(crate::api::fixture::OPERATOR))
+        .await;
+    let has_plan = |lines: Vec<String>| lines.iter().any(|line| line.contains("anna"));
+    assert!(has_plan(club.statement("03").await));
+    assert!(!has_plan(club.statement("04").await));
+}
