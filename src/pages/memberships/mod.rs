@@ -95,7 +95,8 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
     let balances = allowance
         .balances
         .iter()
-        .filter(|it| !matches!(it.source, Source::Pass(_)) || it.left() != Some(0));
+        .filter(|it| !matches!(it.source, Source::Pass(_)) || it.left() != Some(0))
+        .filter(|it| it.allowance.amount != Some(0));
     Ok(html! {
         @for (_, team) in invitations.iter().take(1).filter(|_| allowance.team.is_none()) {
             div.banner { p.user-text { (locale.t_with("team-invited", &[("team", team.to_string().into())])) } a.button.small href=(team::PATH) { (locale.t("team-answer")) } }
@@ -105,6 +106,7 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
                 p {
                     @if let Some(plan) = &allowance.plan { strong { (plan.name) } ". " }
                     @if let Some(left) = hours_left(locale, &allowance) { (left) " " }
+                    @if balances.clone().next().is_some() { (month_name(locale, allowance.month)) " – " }
                     @for balance in balances {
                         (allowances::kinds(locale, balance.allowance.kinds)) " (" (locale.t(&format!("allowance-of-{}", balance.source.name()))) "): "
                         (allowances::left(locale, balance)) ". "

@@ -123,6 +123,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         }
         div #results {
             (ignored.show(locale))
+            (imports::file_links(ctx, Subject::Statement, &[("month", month.to_string())]))
             @if let Some(team) = named { div.banner { div { (lines(locale, &team.lines)) } (overage(locale, Overage::of(&team.lines))) } }
             @if count == 0 { p.lead { (locale.t("empty-filtered")) } } @else {
                 div.scroll tabindex="0" role="region" aria-label=(title) { table.dense.statement {
@@ -135,7 +136,6 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
                 } }
                 (pager(ctx, &url, offset, PAGE, count))
             }
-            (imports::file_links(ctx, Subject::Statement, &[("month", month.to_string())]))
         }
         p.hint { (locale.t("statement-hint")) }
     };

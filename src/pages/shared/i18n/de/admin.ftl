@@ -508,7 +508,6 @@ membership-new = Neuer Tarif
 membership-create = Tarif anlegen
 membership-delete = Tarif löschen
 membership-members = Mitglieder: { $count }
-membership-hours-hint = Leer bedeutet kein Limit.
 membership-lists-hint = Ein Platz muss zu jeder Liste passen, in der etwas ausgewählt ist. Ohne Auswahl ist alles erlaubt.
 membership-removed = (entfernt)
 assignments = Feste Plätze

@@ -10,7 +10,6 @@ export-usage-why = Die gebuchte Zeit jedes Mitglieds in diesem Monat, für die A
 import-members = Mitglieder importieren
 import-desks = Arbeitsplätze importieren
 import-bookings = Buchungen importieren
-import-members-columns = Eine Zeile pro Mitglied, mit E-Mail-Adresse und Name. Rolle und Tarif sind optional.
 import-desks-columns = Eine Zeile pro Arbeitsplatz oder Raum, mit Bereich und Bezeichnung. Zone, Art, Kapazität, Ausstattung und Position sind optional.
 import-bookings-columns = Eine Zeile pro Buchung, mit Mitglied, Arbeitsplatz, Beginn und Ende. Importieren Sie zuerst Mitglieder und Arbeitsplätze.
 import-file = Excel- (XLSX), CSV- oder TSV-Datei

@@ -130,7 +130,6 @@ pick-why = { $kind ->
    *[desk] Wählen Sie einen freien Arbeitsplatz, um Details zu sehen.
 }
 free-times = Frei
-hall-outside-plan = Plätze, die Ihr Tarif nicht umfasst, werden als gesperrt angezeigt.
 free-never = An diesem Tag nicht verfügbar
 free-not-yet = Noch nicht buchbar
 not-yet = { $count ->

@@ -509,7 +509,6 @@ membership-new = New plan
 membership-create = Create plan
 membership-delete = Delete plan
 membership-members = Members: { $count }
-membership-hours-hint = Leave blank for no limit.
 membership-lists-hint = A desk must match every list in which something is selected. Select nothing to allow everything.
 membership-removed = (removed)
 assignments = Assigned desks

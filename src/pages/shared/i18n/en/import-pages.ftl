@@ -10,7 +10,6 @@ export-usage-why = Each member's booked time this month, for invoicing.
 import-members = Import members
 import-desks = Import desks
 import-bookings = Import bookings
-import-members-columns = One row for each member, with an email address and a name. Role and plan are optional.
 import-desks-columns = One row for each desk or room, with its hall and label. Zone, kind, capacity, amenities and position are optional.
 import-bookings-columns = One row for each booking, with its member, desk, start and end. Import members and desks first.
 import-file = Excel (XLSX), CSV or TSV file

@@ -130,7 +130,6 @@ pick-why = { $kind ->
    *[desk] Select an available desk to see its details.
 }
 free-times = Available
-hall-outside-plan = Places that your membership plan doesn't include are shown as blocked.
 free-never = Not available on this date
 free-not-yet = Not open for booking yet
 not-yet = { $count ->

@@ -508,7 +508,6 @@ membership-new = Nuevo plan
 membership-create = Crear plan
 membership-delete = Eliminar plan
 membership-members = Miembros: { $count }
-membership-hours-hint = Déjelo en blanco para no poner límite.
 membership-lists-hint = Un puesto debe cumplir todas las listas en las que haya algo seleccionado. No seleccione nada para permitirlo todo.
 membership-removed = (quitado)
 assignments = Puestos asignados

@@ -10,7 +10,6 @@ export-usage-why = El tiempo reservado por cada miembro este mes, para facturar.
 import-members = Importar miembros
 import-desks = Importar puestos
 import-bookings = Importar reservas
-import-members-columns = Una fila por miembro, con correo y nombre. El rol y el plan son opcionales.
 import-desks-columns = Una fila por puesto o sala de reuniones, con su sala y etiqueta. Zona, tipo, capacidad, equipamiento y posición son opcionales.
 import-bookings-columns = Una fila por reserva, con miembro, puesto, inicio y fin. Importe antes los miembros y los puestos.
 import-file = Archivo de Excel (XLSX), CSV o TSV

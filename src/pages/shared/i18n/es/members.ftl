@@ -130,7 +130,6 @@ pick-why = { $kind ->
    *[desk] Seleccione un puesto libre para ver sus detalles.
 }
 free-times = Libre
-hall-outside-plan = Los puestos que su plan no incluye aparecen como bloqueados.
 free-never = No disponible en esta fecha
 free-not-yet = Aún no se puede reservar
 not-yet = { $count ->

@@ -508,7 +508,6 @@ membership-new = Nouvelle formule
 membership-create = Créer la formule
 membership-delete = Supprimer la formule
 membership-members = Membres : { $count }
-membership-hours-hint = Laissez vide pour ne pas fixer de limite.
 membership-lists-hint = Un poste doit correspondre à chaque liste où quelque chose est sélectionné. Ne sélectionnez rien pour tout autoriser.
 membership-removed = (retiré)
 assignments = Postes attribués

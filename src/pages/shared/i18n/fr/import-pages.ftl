@@ -10,7 +10,6 @@ export-usage-why = Le temps réservé par chaque membre ce mois-ci, pour la fact
 import-members = Importer des membres
 import-desks = Importer des postes
 import-bookings = Importer des réservations
-import-members-columns = Une ligne par membre, avec adresse e-mail et nom. Le rôle et la formule sont facultatifs.
 import-desks-columns = Une ligne par poste ou salle de réunion, avec sa salle et son libellé. Zone, type, capacité, équipements et position sont facultatifs.
 import-bookings-columns = Une ligne par réservation, avec membre, poste, début et fin. Importez d’abord les membres et les postes.
 import-file = Fichier Excel (XLSX), CSV ou TSV

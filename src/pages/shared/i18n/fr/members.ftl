@@ -130,7 +130,6 @@ pick-why = { $kind ->
    *[desk] Choisissez un poste libre pour en voir les détails.
 }
 free-times = Libre
-hall-outside-plan = Les places non comprises dans votre formule apparaissent comme bloquées.
 free-never = Indisponible à cette date
 free-not-yet = Pas encore réservable
 not-yet = { $count ->

@@ -522,7 +522,6 @@ membership-new = Новый тариф
 membership-create = Создать тариф
 membership-delete = Удалить тариф
 membership-members = Участников: { $count }
-membership-hours-hint = Оставьте пустым, если ограничения нет.
 membership-lists-hint = Место должно подходить под каждый список, в котором что-то выбрано. Если не выбрано ничего, доступно всё.
 membership-removed = (удалено)
 assignments = Закреплённые столы
