@@ -107,7 +107,7 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(bookings::groups::show))
         .routes(routes!(bookings::groups::cancel))
         .routes(routes!(bookings::series::create))
-        .routes(routes!(bookings::series::show))
+        .routes(routes!(bookings::series::show, bookings::series::change))
         .routes(routes!(bookings::series::cancel))
         // Administrators.
         .routes(routes!(spaces::admin::list, spaces::admin::create_space))

@@ -13,7 +13,7 @@ use crate::{
     bookings::{
         bulk_cancel::BulkCancel,
         desk_code::DeskCode,
-        group_and_series::Seat,
+        group_and_series::{Seat, SeriesChange},
         info::NewInfo,
         recurrence::Recurrence,
         waitlist::{Wanted, ZonePlacements},
@@ -525,6 +525,8 @@ pub enum Command {
         series: SeriesId,
         /// Those only that start then or later; `None` is all.
         from: Option<Instant>,
+        /// Those only that start then or earlier.
+        until: Added<8, Instant>,
     },
     /// The mail outbox and notification preferences.
     Mail(MailCommand),
@@ -651,6 +653,11 @@ pub enum Command {
     UndoCheckIn { since: Since<8>, booking: BookingId },
     /// Cancels a booking, even one that has started, within [`UNDO_WITHIN_MS`] of its creation. Staff of its space.
     UndoBooking { since: Since<8>, booking: BookingId },
+    /// Moves or renames the upcoming bookings of a series. As [`Self::CreateBooking`].
+    ChangeSeries {
+        since: Since<8>,
+        change: SeriesChange,
+    },
 }
 
 /// The destination of a move: see [`Command::MoveBooking`].

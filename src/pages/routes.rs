@@ -70,8 +70,9 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .route("/groups/{id}/cancel", post(bookings::groups::cancel))
         .route("/spaces/{space}/again", get(bookings::series::form))
         .route("/series", post(bookings::series::create))
-        .route("/series/{id}", get(bookings::series::show))
-        .route("/series/{id}/cancel", post(bookings::series::cancel))
+        .route("/series/{id}", get(bookings::series_page::show))
+        .route("/series/{id}/change", post(bookings::series_page::change))
+        .route("/series/{id}/cancel", post(bookings::series_page::cancel))
         .route("/spaces/{space}/wait", get(bookings::waitlist::join_form))
         .route(
             "/waitlist",

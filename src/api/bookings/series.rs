@@ -6,7 +6,7 @@ use axum::extract::State;
 
 use super::wire::{
     booking::take_address,
-    series::{SeriesBody, SeriesCancelRequest, SeriesRequest},
+    series::{SeriesBody, SeriesCancelRequest, SeriesChangeRequest, SeriesRequest},
 };
 use crate::{
     App,
@@ -17,7 +17,7 @@ use crate::{
 
 /// Create a recurring booking
 ///
-/// Every day or week, on some weekdays, until a date, at most 40 times: all occurrences, or none. Each has the same local time.
+/// Every day, week or month, on some weekdays, until a date, at most 40 times: all occurrences, or none. Each has the same local time.
 /// On a refusal, `conflicts` lists every occurrence that cannot be booked: `occurrence` (its number from 0), `desk`,
 /// `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have. To skip occurrences, name their
 /// dates in `except`.
@@ -64,9 +64,33 @@ pub(crate) async fn show(
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }
 
+/// Change a series
+///
+/// Gives its upcoming bookings, or those from a date on, another desk, local time or title: all of them, or none. Each is judged as a
+/// move is, and a refusal lists `conflicts` as for a new series; `occurrence` counts the bookings that were to change.
+#[utoipa::path(patch, path = "/api/v1/bookings/series/{id}", tag = "bookings", operation_id = "change_series", request_body = SeriesChangeRequest,
+    params(("id" = String, Path, description = "Its id")),
+    responses(
+        (status = 200, description = "The series as it is now", body = SeriesBody),
+        (status = 409, description = "`conflicts` with the reason for each occurrence; `upgrade_pending`"),
+))]
+pub(crate) async fn change(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(id): PathText,
+    Json { value, write }: Json<SeriesChangeRequest>,
+) -> Result<JsonResponse<SeriesBody>, Problem> {
+    let (id, edit) = (id_in_path(&id, "series")?, value.parse()?);
+    let result = app
+        .service
+        .change_series(&caller, &write, id, &edit)
+        .await?;
+    Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
+}
+
 /// Cancel the rest of a series
 ///
-/// Cancels the series' bookings that can still be cancelled, either all or those from a given time on. Bookings that have
+/// Cancels the series' bookings that can still be cancelled, either all or those between `from` and `until`. Bookings that have
 /// started or start too soon stay. Cancelling again changes nothing. A single occurrence is cancelled like any booking. The
 /// body is optional.
 #[utoipa::path(post, path = "/api/v1/bookings/series/{id}/cancel", tag = "bookings", operation_id = "cancel_series", request_body = Option<SeriesCancelRequest>,
@@ -82,10 +106,10 @@ pub(crate) async fn cancel(
     request: JsonOrNothing<SeriesCancelRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
     let JsonOrNothing(request) = request;
-    let (id, from) = (id_in_path(&id, "series")?, request.value.parse()?);
+    let (id, range) = (id_in_path(&id, "series")?, request.value.parse()?);
     let result = app
         .service
-        .cancel_series(&caller, &request.write, id, from)
+        .cancel_series(&caller, &request.write, id, range)
         .await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }

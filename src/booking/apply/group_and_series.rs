@@ -3,6 +3,10 @@
 //! The bookings are judged in order over a [`ScratchStore`] that holds the earlier ones. Every refusal is reported, not only the
 //! first. Nothing is written until all have passed.
 
+mod change;
+
+use std::ops::RangeInclusive;
+
 use super::{Entry, bookings::Links};
 use crate::{
     accounts::{account::User, unproven::is_stranger},
@@ -325,7 +329,7 @@ impl Entry<'_> {
             .filter(|group| authority.covers(group.organiser) || authority.manages(group.space))
             .ok_or(Refusal::NotFound(Kind::Group))?;
         let owner = group.organiser;
-        let bookings = self.cancel_parts(owner, group.bookings(), Instant::EPOCH)?;
+        let bookings = self.cancel_parts(owner, group.bookings(), Instant::EPOCH..=Instant::MAX)?;
         Ok(Outcome::Group { group, bookings })
     }
 
@@ -333,18 +337,24 @@ impl Entry<'_> {
         &mut self,
         id: SeriesId,
         from: Option<Instant>,
+        until: Option<Instant>,
     ) -> Result<Outcome, Refusal> {
-        let authority = self.authority()?;
-        let series = keys::SERIES
-            .get(self.store, id)
-            .filter(|series| authority.covers(series.user) || authority.manages(series.space))
-            .ok_or(Refusal::NotFound(Kind::Series))?;
-        let from = from.unwrap_or(Instant::EPOCH);
-        let bookings = self.cancel_parts(series.user, series.bookings(), from)?;
+        let series = self.own_series(id)?;
+        let starts = from.unwrap_or(Instant::EPOCH)..=until.unwrap_or(Instant::MAX);
+        let bookings = self.cancel_parts(series.user, series.bookings(), starts)?;
         Ok(Outcome::Series { series, bookings })
     }
 
-    /// Cancels the bookings that start at `from` or later and can still be cancelled. The others stay, as do bookings that were
+    /// A series that the caller may act on.
+    fn own_series(&self, id: SeriesId) -> Result<Series, Refusal> {
+        let authority = self.authority()?;
+        keys::SERIES
+            .get(self.store, id)
+            .filter(|series| authority.covers(series.user) || authority.manages(series.space))
+            .ok_or(Refusal::NotFound(Kind::Series))
+    }
+
+    /// Cancels the bookings that start within `starts` and can still be cancelled. The others stay, as do bookings that were
     /// moved to a space where the caller has no authority.
     ///
     /// # Errors
@@ -353,7 +363,7 @@ impl Entry<'_> {
         &mut self,
         owner: UserId,
         ids: impl Iterator<Item = BookingId>,
-        from: Instant,
+        starts: RangeInclusive<Instant>,
     ) -> Result<Vec<Booking>, Refusal> {
         let authority = self.authority()?;
         let (mut given_up, mut kept) = (0, None);
@@ -362,7 +372,7 @@ impl Entry<'_> {
             let booking = keys::BOOKING.get(self.store, id);
             let booking = booking.expect("a group and a series have bookings that exist");
             let is_meant = booking.cancelled_at.is_none()
-                && booking.interval.starts() >= from
+                && starts.contains(&booking.interval.starts())
                 && (authority.covers(owner) || authority.manages(booking.space));
             let may = match is_meant.then(|| self.may_cancel(authority, &booking)) {
                 Some(Ok(())) => true,

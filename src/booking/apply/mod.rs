@@ -59,6 +59,7 @@ use crate::{
     ledger::Head,
     memberships::settlement::Cause,
     reply::{Outcome, Refusal, Reply},
+    scratch_store::ScratchStore,
     statistics::Month,
     store::StoreMut,
 };
@@ -83,17 +84,7 @@ pub fn apply(store: &mut dyn StoreMut, stamp: Stamp, command: &[u8]) -> Vec<u8> 
         keys::answer::sweep(store, stamp.now, SWEPT_ANSWERS);
     }
     let head = keys::HEAD.get_or_default(store);
-    let mut entry = Entry {
-        store,
-        stamp,
-        actor: Actor::System,
-        next_ordinal: 0,
-        next_event: 0,
-        head,
-        promotion: Promotion::default(),
-        proposed_month: None,
-        unsettled: Vec::new(),
-    };
+    let mut entry = Entry::new(store, stamp, head);
     let caught_up = entry.fire_due();
     // A build of the active format could not read a newer command, so no build may.
     let is_active = codec::format_of(command) <= stamp.format;
@@ -129,7 +120,32 @@ struct Entry<'a> {
     unsettled: Vec<((UserId, Month), Cause)>,
 }
 
-impl Entry<'_> {
+impl<'a> Entry<'a> {
+    fn new(store: &'a mut dyn StoreMut, stamp: Stamp, head: Head) -> Self {
+        Entry {
+            store,
+            stamp,
+            actor: Actor::System,
+            next_ordinal: 0,
+            next_event: 0,
+            head,
+            promotion: Promotion::default(),
+            proposed_month: None,
+            unsettled: Vec::new(),
+        }
+    }
+
+    /// Runs `work` on a copy of the state, which is then dropped.
+    fn try_out<T>(&self, work: impl FnOnce(&mut Entry<'_>) -> T) -> T {
+        let mut scratch = ScratchStore::over(self.store);
+        work(&mut Entry {
+            actor: self.actor,
+            next_ordinal: self.next_ordinal,
+            next_event: self.next_event,
+            ..Entry::new(&mut scratch, self.stamp, self.head)
+        })
+    }
+
     /// Replays the stored reply of an idempotency key, or decides the command unless timers are still due.
     fn answer(&mut self, envelope: Envelope, caught_up: Result<(), Refusal>) -> Reply {
         let Envelope {
@@ -401,7 +417,12 @@ impl Entry<'_> {
                 rule,
                 occurrences,
             } => self.create_series(for_user, desk, rule, &occurrences),
-            Command::CancelSeries { series, from } => self.cancel_series(series, from),
+            Command::CancelSeries {
+                series,
+                from,
+                until,
+            } => self.cancel_series(series, from, until.0),
+            Command::ChangeSeries { change, .. } => self.change_series(&change),
             Command::Mail(command) => self.decide_mail(command),
             Command::Membership { command, .. } => self.decide_membership(command),
             Command::AppendImage { part, .. } => self.append_image(&part),

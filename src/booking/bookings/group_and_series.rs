@@ -6,13 +6,13 @@
 //! The bookings of a group or series are not listed in it: ids of one entry are numbered in a row, so they are the ones that
 //! follow its own id.
 
-use super::recurrence::Recurrence;
+use super::{booking::Booking, recurrence::Recurrence};
 use crate::{
-    command::Placement,
+    command::{MoveTo, Placement},
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
     reply::Refusal,
-    text::Email,
+    text::{Email, Title},
 };
 use serde::{Deserialize, Serialize};
 
@@ -57,6 +57,26 @@ pub struct Series {
     pub created_at: Instant,
     /// How many bookings it has, cancelled ones included.
     pub size: u16,
+}
+
+/// A change of a series' bookings that start at `from` or later: of all of them, or of none.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SeriesChange {
+    pub series: SeriesId,
+    pub from: Instant,
+    /// The destination of each booking that it [reaches](Self::reaches), in order. Refused as stale if those are others by now.
+    pub moves: Vec<(BookingId, MoveTo)>,
+    /// `Some(None)` removes the titles.
+    pub title: Option<Option<Title>>,
+}
+
+impl SeriesChange {
+    /// Whether a change from this time on applies to a booking of the series.
+    #[must_use]
+    pub fn reaches(booking: &Booking, from: Instant, now: Instant) -> bool {
+        let starts = booking.interval.starts();
+        booking.is_active() && starts > now && starts >= from
+    }
 }
 
 impl Group {

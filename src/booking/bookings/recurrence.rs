@@ -1,10 +1,10 @@
-//! Recurrence rules: every N days or weeks, on given weekdays, until a date.
+//! Recurrence rules: every N days, weeks or months, on given days, until a date.
 //!
 //! A series stores its rule for display. The proposer computes the dates, which travel in the command.
 //!
 //! As text it is a recurrence rule of iCalendar (RFC 5545, section 3.3.10). Weeks begin on Monday.
 
-use crate::spaces::calendar::LocalDate;
+use crate::{format::Since, spaces::calendar::LocalDate};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -17,6 +17,36 @@ pub enum Frequency {
     Daily,
     /// Weeks, Monday to Sunday.
     Weekly,
+    /// Months, on one day of each.
+    Monthly(Since<8>, MonthDay),
+}
+
+/// The day of a month on which a series falls. A month that lacks it is left out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MonthDay {
+    /// 1 to 31, or [`MonthDay::LAST`].
+    Date(i8),
+    /// The first to fifth of the series' weekday, or [`MonthDay::LAST`].
+    Weekday(i8),
+}
+
+impl MonthDay {
+    pub const LAST: i8 = -1;
+
+    /// Whether a date has this place in its month, whatever its weekday.
+    #[must_use]
+    pub fn is(self, date: LocalDate) -> bool {
+        let is_within_last = |days| {
+            date.plus_days(days)
+                .is_none_or(|it| it.month() != date.month())
+        };
+        match self {
+            Self::Date(Self::LAST) => is_within_last(1),
+            Self::Weekday(Self::LAST) => is_within_last(7),
+            Self::Date(day) => day.unsigned_abs() == date.day(),
+            Self::Weekday(nth) => nth.unsigned_abs() == date.day().div_ceil(7),
+        }
+    }
 }
 
 /// Some days of the week; never none.
@@ -97,13 +127,18 @@ impl fmt::Display for Recurrence {
         f.write_str(match self.frequency {
             Frequency::Daily => "FREQ=DAILY",
             Frequency::Weekly => "FREQ=WEEKLY",
+            Frequency::Monthly(..) => "FREQ=MONTHLY",
         })?;
         if self.interval != 1 {
             write!(f, ";INTERVAL={}", self.interval)?;
         }
-        if self.frequency == Frequency::Weekly || self.weekdays != Weekdays::ALL {
-            let names = self.weekdays.iter().map(|day| DAY_NAMES[usize::from(day)]);
-            write!(f, ";BYDAY={}", names.collect::<Vec<_>>().join(","))?;
+        let names = self.weekdays.iter().map(|day| DAY_NAMES[usize::from(day)]);
+        let names = names.collect::<Vec<_>>().join(",");
+        match self.frequency {
+            Frequency::Monthly(_, MonthDay::Date(day)) => write!(f, ";BYMONTHDAY={day}")?,
+            Frequency::Monthly(_, MonthDay::Weekday(nth)) => write!(f, ";BYDAY={nth}{names}")?,
+            Frequency::Daily if self.weekdays == Weekdays::ALL => {}
+            Frequency::Daily | Frequency::Weekly => write!(f, ";BYDAY={names}")?,
         }
         let (year, month, day) = (self.until.year(), self.until.month(), self.until.day());
         write!(f, ";UNTIL={year:04}{month:02}{day:02}")

@@ -8,6 +8,7 @@ pub(crate) mod guests;
 mod list;
 pub(crate) mod running;
 pub(crate) mod series;
+pub(crate) mod series_page;
 pub(crate) mod title;
 pub(crate) mod waitlist;
 mod week;
@@ -191,7 +192,7 @@ fn booking_main(
                 @if upcoming {
                     @if let Some(hold) = booking.hold { p { (waitlist::held_until(ctx, placed, hold.until)) } }
                     div.actions { (actions(ctx, placed))
-                        @if let Some(id) = booking.series { (series::cancel_form(ctx, id, Some(booking.interval.starts()), &locale.t("series-cancel-from"))) } }
+                        @if let Some(id) = booking.series { (series_page::cancel_form(ctx, id, Some(booking.interval.starts()), &locale.t("series-cancel-from"))) } }
                 }
                 @if is_anothers { p { a href={ "/admin/bookings?space=" (placed.space.details.slug) } { (locale.t("admin-bookings")) } } }
                 @else { p { a href="/bookings" { (locale.t("all-bookings")) } } }

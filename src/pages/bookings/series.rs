@@ -1,4 +1,4 @@
-//! Recurring booking pages: the form with its conflicts, the series, and cancelling the rest of it.
+//! Recurring booking pages: the form for a new series, with its conflicts.
 
 use axum::{
     extract::{Path, RawQuery},
@@ -6,26 +6,18 @@ use axum::{
 };
 use maud::{Markup, html};
 use mesto_api::{
-    bookings::wire::series::{SeriesCancelRequest, SeriesRequest},
+    bookings::wire::series::SeriesRequest,
     problem::{Code, Problem},
 };
+use mesto_booking::Instant;
 use mesto_booking::spaces::desk_kind::DeskKind;
 use mesto_booking::{
-    Instant,
-    bookings::{
-        group_and_series::MAX_OCCURRENCES,
-        recurrence::{Frequency, Recurrence, Weekdays},
-    },
-    ids::{DeskId, SeriesId},
-    spaces::calendar::LocalDate,
+    bookings::group_and_series::MAX_OCCURRENCES, ids::DeskId, spaces::calendar::LocalDate,
     spaces::layout::Desk,
 };
-use mesto_service::{
-    Failure, RefusedPart,
-    bookings::series::{NewSeries, ShownSeries},
-};
+use mesto_service::{Failure, RefusedPart, bookings::series::NewSeries};
 
-use super::{groups::is_open, row, week::Week};
+use super::week::Week;
 use crate::{
     PageError, PageResult,
     memberships::overage,
@@ -37,17 +29,18 @@ use crate::{
         input::{Input, alert, choice},
         layout::{NavItem, Page, icon, redirect},
         links,
-        locale::Locale,
     },
     spaces::{SelectedTime, another_desk, when},
 };
 
 const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 /// The repeat options: the name in forms and messages, the frequency and the interval.
-const FREQUENCIES: [(&str, &str, u8); 3] = [
+const FREQUENCIES: [(&str, &str, u8); 5] = [
     ("week", "week", 1),
     ("fortnight", "week", 2),
     ("day", "day", 1),
+    ("month", "month", 1),
+    ("month-weekday", "month", 1),
 ];
 /// The number of days from the first date to the suggested end.
 const DAYS_OFFERED: i32 = 27;
@@ -222,22 +215,21 @@ fn total(
     until: &str,
 ) -> String {
     let (locale, first, except) = (&ctx.locale, when.day.date, sent.except());
-    let days = until
-        .parse()
-        .ok()
-        .and_then(|until| dates::days_between(first, until))
-        .unwrap_or(0);
-    let every = sent.text("every").unwrap_or_default();
-    let is_booked = |ahead: &i32| {
-        let Some(date) = dates::plus_days(first, *ahead) else {
-            return false;
-        };
-        let is_in_turn = every != "fortnight" || (ahead + i32::from(first.weekday())) / 7 % 2 == 0;
-        let is_wanted =
-            every == "day" || is_in_turn && sent.has_weekday(first, date.weekday().into());
-        is_wanted && !except.contains(&date.to_string())
+    let every = sent.text("every").unwrap_or_else(|| "week".to_owned());
+    let request = SeriesRequest {
+        desk: DeskId::from_number(0).to_string(),
+        starts_at: links::instant(when.time.from),
+        until: Some(until.to_owned()),
+        ..repeating(&every, first, |number| sent.has_weekday(first, number))
     };
-    let count = (0..=days.min(2 * 366)).filter(is_booked).count();
+    let dates = request
+        .parse()
+        .map(|it| it.pattern.dates(first))
+        .unwrap_or_default();
+    let is_booked = |date: &&LocalDate| {
+        until.parse().is_ok_and(|until| **date <= until) && !except.contains(&date.to_string())
+    };
+    let count = dates.iter().filter(is_booked).count();
     let length_ms = when.time.to.ms_since(when.time.from) * count as u64;
     let total = locale.t_with(
         "series-total",
@@ -280,7 +272,7 @@ fn frequency(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>) -> Markup 
 }
 
 /// Renders every refused occurrence with its reason and alternatives.
-fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Markup {
+pub(super) fn in_the_way(ctx: &PageContext, parts: &[RefusedPart]) -> Markup {
     let locale = &ctx.locale;
     html! {
         @if !parts.is_empty() {
@@ -332,14 +324,24 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
 }
 
 async fn series_of(ctx: &PageContext, form: &Form) -> Result<NewSeries, Failure> {
-    let mut request = request_of(form);
+    let (slug, id) = (form.text("space"), form.text("desk").parse::<DeskId>().ok());
+    let whole = read(|consistency| ctx.service().space(ctx.viewer(), consistency, &slug)).await?;
+    let whole = whole.indexed.value;
+    let starts_at = links::instant_in_query(&form.text("starts_at")).unwrap_or(Instant::EPOCH);
+    let first = dates::local_date(starts_at, &whole.space.details.time_zone);
+    let is_ticked = |number: usize| form.all("weekday").iter().any(|it| it == WEEKDAYS[number]);
+    let mut request = SeriesRequest {
+        desk: form.text("desk"),
+        starts_at: form.text("starts_at"),
+        ends_at: form.optional("ends_at"),
+        except: form.all("except").to_vec(),
+        until: form.optional("until"),
+        ..repeating(&form.text("every"), first, is_ticked)
+    };
     if form.text("every") != "day" {
         return request.parse();
     }
     // "Every day" is each day on which the desk can be booked. Its zone may have other hours and closures than the space.
-    let (slug, id) = (form.text("space"), request.desk.parse::<DeskId>().ok());
-    let whole = read(|consistency| ctx.service().space(ctx.viewer(), consistency, &slug)).await?;
-    let whole = whole.indexed.value;
     let mut desks = whole.halls.iter().flat_map(|(_, desks)| desks);
     let zone = desks
         .find(|desk| Some(desk.id) == id)
@@ -357,21 +359,24 @@ async fn series_of(ctx: &PageContext, form: &Form) -> Result<NewSeries, Failure>
     Ok(wanted)
 }
 
-fn request_of(form: &Form) -> SeriesRequest {
-    let every = form.text("every");
+/// The part of a request that says how it repeats. `is_ticked` takes a weekday's number from Monday.
+fn repeating(every: &str, first: LocalDate, is_ticked: impl Fn(usize) -> bool) -> SeriesRequest {
     let frequency = FREQUENCIES.iter().find(|(name, ..)| *name == every);
-    let weekdays = form.all("weekday");
+    let is_wanted = |number: &usize| match every {
+        "day" | "month" => false,
+        "month-weekday" => *number == usize::from(first.weekday()),
+        _ => is_ticked(*number),
+    };
+    let weekdays = Vec::from_iter(
+        (0..WEEKDAYS.len())
+            .filter(is_wanted)
+            .map(|it| WEEKDAYS[it].to_owned()),
+    );
     SeriesRequest {
-        desk: form.text("desk"),
-        starts_at: form.text("starts_at"),
-        ends_at: form.optional("ends_at"),
         every: frequency.map(|(_, unit, _)| (*unit).to_owned()),
         interval: frequency.map(|(.., interval)| *interval),
-        weekdays: (!weekdays.is_empty()).then(|| weekdays.to_vec()),
-        rrule: None,
-        except: form.all("except").to_vec(),
-        until: form.optional("until"),
-        user: None,
+        weekdays: (!weekdays.is_empty()).then_some(weekdays),
+        ..SeriesRequest::default()
     }
 }
 
@@ -422,102 +427,4 @@ async fn form_again(
         week: week.as_ref(),
     };
     form_page(ctx, &when, &desk, &sent)
-}
-
-/// A series with each of its times.
-pub(crate) async fn show(
-    ctx: PageContext,
-    Path(id): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    let caller = ctx.member()?.caller;
-    let id = series_id(&id)?;
-    let service = ctx.service();
-    let read = read(|consistency| service.series(&caller, consistency, id)).await?;
-    let ShownSeries {
-        series, bookings, ..
-    } = read.indexed.value;
-    let placed = service.with_places(bookings).await?;
-    let now = Instant::from_ms(service.now_ms());
-    let locale = &ctx.locale;
-    let note = query
-        .as_deref()
-        .and_then(|query| query.strip_prefix("done="));
-    let open = placed.iter().filter(|placed| is_open(placed, now)).count();
-    // The URL may be revisited later, so show the note only if it is still true.
-    let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
-    let main = html! {
-        @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (locale.t(&format!("done-series-{note}"))) } }
-        }
-        p.eyebrow { (locale.t("series")) }
-        h1 { (describe_rule(locale, &series.rule)) }
-        ol.bookings { @for placed in &placed { (row(&ctx, placed, now)) } }
-        div.actions {
-            @if open > 0 { (cancel_form(&ctx, id, None, &locale.t_with("series-cancel", &[("count", open.into())]))) }
-            a.button href="/bookings" { (locale.t("all-bookings")) }
-        }
-    };
-    let page = Page::new(locale.t("series"), NavItem::Bookings, main);
-    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
-}
-
-/// When it repeats, in words.
-fn describe_rule(locale: &Locale, rule: &Recurrence) -> String {
-    let days = rule
-        .weekdays
-        .iter()
-        .map(|day| locale.t(&format!("weekday-{}-short", day + 1)));
-    let days: Vec<String> = days.collect();
-    let every = match (rule.frequency, rule.weekdays == Weekdays::ALL) {
-        (Frequency::Weekly, _) => "series-weekly",
-        (Frequency::Daily, true) => "series-daily",
-        (Frequency::Daily, false) => "series-daily-on",
-    };
-    locale.t_with(
-        every,
-        &[
-            ("count", rule.interval.into()),
-            ("days", days.join(", ").into()),
-            ("until", locale.short_date(rule.until).into()),
-        ],
-    )
-}
-
-/// Renders the button that cancels all upcoming occurrences, or those from a given one on.
-pub(crate) fn cancel_form(
-    ctx: &PageContext,
-    id: SeriesId,
-    from: Option<Instant>,
-    word: &str,
-) -> Markup {
-    html! {
-        form method="post" action={ "/series/" (id) "/cancel" } data-send {
-            (ctx.hidden_fields())
-            @if let Some(from) = from { input type="hidden" name="from" value=(links::instant(from)); }
-            button.quiet { (word) }
-        }
-    }
-}
-
-/// Cancels the series' bookings that can still be cancelled, either all or those from a given time on.
-pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let caller = ctx.member()?.caller;
-    let request = SeriesCancelRequest {
-        from: form.optional("from"),
-    };
-    let (id, from, keyed) = (series_id(&id)?, request.parse()?, form.write());
-    let service = ctx.service();
-    let call = || service.cancel_series(&caller, &keyed, id, from);
-    match write(call).await.0 {
-        Ok(_) => Ok(redirect(
-            &format!("/series/{id}?done=cancelled"),
-            Vec::new(),
-        )),
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
-    }
-}
-
-fn series_id(text: &str) -> Result<SeriesId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("series"))
 }

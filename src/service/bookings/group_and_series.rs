@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use mesto_booking::{
     Command, Interval, Refusal,
     bookings::{booking::Booking, dry_run::Question, group_and_series::Conflict},
-    ids::{DeskId, UserId},
+    ids::{BookingId, DeskId, UserId},
     query,
     text::TimeZoneName,
 };
@@ -26,6 +26,8 @@ pub(crate) struct RequestedPart {
     pub(crate) for_user: Option<UserId>,
     /// Whether the part is for another user, whose bookings the caller must not see.
     pub(crate) is_anothers: bool,
+    /// The booking that is to move there; `None` for a new one.
+    pub(crate) moving: Option<BookingId>,
 }
 
 /// A command that depends on placements, and the parts that it requests.
@@ -68,7 +70,7 @@ impl Service {
     }
 
     /// Adds every conflict to a refusal, in terms of the request's parts.
-    fn explain_conflicts(
+    pub(super) fn explain_conflicts(
         &self,
         failure: Failure,
         caller: &Caller,
@@ -88,6 +90,7 @@ impl Service {
                 when,
                 for_user,
                 is_anothers,
+                moving,
             } = wanted.get(usize::from(*part))?.clone();
             let interval = when.as_ref().map(|(interval, _)| *interval);
             let helps = match refusal {
@@ -103,7 +106,7 @@ impl Service {
                 actor: caller.actor(),
                 for_user,
                 desk,
-                moving: None,
+                moving,
                 for_guest: false,
             };
             let question = (!is_anothers).then_some(question);
@@ -164,7 +167,10 @@ impl Service {
         index: u64,
     ) -> Result<Vec<ShownBooking>, Failure> {
         let known = |view: &ReadView<'_>| show_all(view, bookings);
-        if let Some(all) = self.read_local(known)?.value {
+        // A title is not in the reply, so this node must have the entry itself.
+        if bookings.iter().all(|it| it.info.0.is_none())
+            && let Some(all) = self.read_local(known)?.value
+        {
             return Ok(all);
         }
         self.replica

@@ -189,6 +189,7 @@ fn seat_wanted(seat: &NewSeat) -> RequestedPart {
         when: None,
         for_user: None,
         is_anothers: seat.email.is_some(),
+        moving: None,
     }
 }
 
@@ -229,6 +230,7 @@ fn prepare_group(
         parts.push(RequestedPart {
             when: Some((interval, space.details.time_zone.clone())),
             is_anothers: seat.email.is_some() && seat.email != own_address,
+            moving: None,
             ..seat_wanted(seat)
         });
     }

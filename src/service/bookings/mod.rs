@@ -17,6 +17,7 @@ mod placement;
 pub mod recurrence;
 pub mod running;
 pub mod series;
+pub mod series_change;
 pub mod suggestions;
 pub mod today;
 mod undo;

@@ -2,7 +2,7 @@
 //! falls. The `rrule` library parses and expands the rules; this module limits what they may say.
 //!
 //! Supported: `FREQ=DAILY` and `FREQ=WEEKLY`, `INTERVAL`, `BYDAY` without numbers, `WKST=MO`, and `COUNT` or `UNTIL` as a date
-//! or in UTC. A first date that matches none of the weekdays is skipped, and `COUNT` counts the booked occurrences.
+//! or in UTC; and `FREQ=MONTHLY` with one `BYMONTHDAY`, or one `BYDAY` with a number or a `BYSETPOS`. A first date that matches none of the weekdays is skipped, and `COUNT` counts the booked occurrences.
 //!
 //! The library works in UTC here, where every date has a midnight. [`crate::spaces::schedule`] converts those dates to instants
 //! in a space, with the same time-zone data as everything else.
@@ -12,15 +12,19 @@ use std::str::FromStr;
 use chrono::{DateTime, Weekday};
 use mesto_booking::{
     Instant,
-    bookings::recurrence::{Frequency, Recurrence, Weekdays},
+    bookings::recurrence::{Frequency, MonthDay, Recurrence, Weekdays},
+    format::Since,
     spaces::calendar::LocalDate,
 };
 use rrule::{NWeekday, RRule, Tz, Unvalidated};
 
-/// The most days or weeks from one time to the next.
+/// The most days, weeks or months from one time to the next.
 pub const MAX_INTERVAL: u8 = 52;
 /// How many days after the first date a rule may reach: as far as any space takes bookings.
 pub const MAX_SPAN_DAYS: u32 = 366;
+
+/// In a [`MonthDay`] of a pattern: the day that the first date has.
+pub const AS_FIRST_DATE: i8 = 0;
 
 /// The longest rule that is read.
 const MAX_RULE_BYTES: usize = 200;
@@ -41,7 +45,7 @@ pub enum RuleError {
     Malformed,
     /// The rule uses a feature that a series does not support.
     #[error(
-        "of RRULE, FREQ=DAILY and WEEKLY, INTERVAL, BYDAY without numbers, WKST=MO, and COUNT or UNTIL (a date, or in UTC) are understood"
+        "of RRULE, FREQ=DAILY and WEEKLY with BYDAY without numbers, FREQ=MONTHLY with one BYMONTHDAY or one BYDAY such as 2TU or -1FR, INTERVAL, WKST=MO, and COUNT or UNTIL (a date, or in UTC) are understood"
     )]
     Unsupported,
     /// Neither `COUNT` nor `UNTIL`, or both.
@@ -101,14 +105,40 @@ impl Pattern {
     pub fn between(self, first: LocalDate, last: LocalDate) -> Recurrence {
         let own = match self.frequency {
             Frequency::Daily => Weekdays::ALL,
-            Frequency::Weekly => Weekdays::of(first),
+            Frequency::Weekly | Frequency::Monthly(..) => Weekdays::of(first),
         };
         Recurrence {
-            frequency: self.frequency,
+            frequency: self.frequency_from(first),
             interval: self.interval,
             weekdays: self.weekdays.unwrap_or(own),
             until: last,
         }
+    }
+
+    /// The frequency, with the day of the month that the first date gives it. A fifth weekday is taken to mean the last.
+    fn frequency_from(self, first: LocalDate) -> Frequency {
+        let (date, nth) = (
+            first.day().cast_signed(),
+            first.day().div_ceil(7).cast_signed(),
+        );
+        let day = match self.frequency {
+            Frequency::Monthly(_, MonthDay::Date(AS_FIRST_DATE)) => MonthDay::Date(date),
+            Frequency::Monthly(_, MonthDay::Weekday(AS_FIRST_DATE)) => {
+                MonthDay::Weekday(if nth == 5 { MonthDay::LAST } else { nth })
+            }
+            frequency => return frequency,
+        };
+        Frequency::Monthly(Since, day)
+    }
+
+    fn monthly_dates(self, first: LocalDate, day: MonthDay) -> Vec<LocalDate> {
+        let month = |date: LocalDate| u32::from(date.year()) * 12 + u32::from(date.month());
+        let weekdays = self.weekdays.unwrap_or(Weekdays::ALL);
+        (0..=MAX_SPAN_DAYS)
+            .map_while(|days| first.plus_days(days))
+            .filter(|date| (month(*date) - month(first)).is_multiple_of(self.interval.into()))
+            .filter(|date| day.is(*date) && weekdays.contains(date.weekday()))
+            .collect()
     }
 
     /// The local dates on which it falls from the first on, in order and without regard to how it ends: none after
@@ -125,7 +155,8 @@ impl Pattern {
         };
         // The library asks for the end only on dates that its filters let pass, and steps on for thousands of years where they let
         // none: every seventh day is never another weekday. So it filters weeks, each of which has its weekdays, and no days.
-        let (frequency, weekdays) = match self.frequency {
+        let (frequency, weekdays) = match self.frequency_from(first) {
+            Frequency::Monthly(_, day) => return self.monthly_dates(first, day),
             Frequency::Daily => (rrule::Frequency::Daily, None),
             Frequency::Weekly => (rrule::Frequency::Weekly, self.weekdays),
         };
@@ -170,7 +201,7 @@ impl FromStr for Pattern {
                 Ok(format!("{part}T000000Z"))
             }
             // The library parses any text before a weekday as a number, and a missing number as zero.
-            Some(("BYDAY" | "BYWEEKDAY", days)) if days.split(',').any(|day| day.len() != 2) => {
+            Some(("BYDAY" | "BYWEEKDAY", days)) if !days.split(',').all(is_weekday) => {
                 Err(RuleError::Unsupported)
             }
             _ => Ok(part.to_owned()),
@@ -184,15 +215,25 @@ impl FromStr for Pattern {
             _ => return Err(RuleError::Endless),
         };
         let interval = u8::try_from(rule.get_interval()).map_err(|_| RuleError::Interval)?;
-        Pattern::new(frequency(&rule)?, interval, weekdays(&rule)?, ends)
+        let (frequency, weekdays) = match rule.get_freq() {
+            _ if says_more(&rule) => return Err(RuleError::Unsupported),
+            rrule::Frequency::Monthly => monthly(&rule)?,
+            _ => (frequency(&rule)?, weekdays(&rule)?),
+        };
+        Pattern::new(frequency, interval, weekdays, ends)
     }
 }
 
-fn frequency(rule: &RRule<Unvalidated>) -> Result<Frequency, RuleError> {
-    let says_more = [
-        rule.get_by_set_pos().is_empty(),
+/// Whether a text has the form of `MO`, `2MO`, `+2MO` or `-1MO`.
+fn is_weekday(text: &str) -> bool {
+    let number = text.len().checked_sub(2).map(|end| &text[..end]);
+    number.is_some_and(|it| it.is_empty() || it.parse::<i8>().is_ok_and(|it| it != 0))
+}
+
+/// Whether a rule has a part that no series supports.
+fn says_more(rule: &RRule<Unvalidated>) -> bool {
+    [
         rule.get_by_month().is_empty(),
-        rule.get_by_month_day().is_empty(),
         rule.get_by_year_day().is_empty(),
         rule.get_by_week_no().is_empty(),
         rule.get_by_hour().is_empty(),
@@ -200,12 +241,41 @@ fn frequency(rule: &RRule<Unvalidated>) -> Result<Frequency, RuleError> {
         rule.get_by_second().is_empty(),
         rule.get_week_start() == Weekday::Mon,
     ]
-    .contains(&false);
-    match rule.get_freq() {
-        rrule::Frequency::Daily if !says_more => Ok(Frequency::Daily),
-        rrule::Frequency::Weekly if !says_more => Ok(Frequency::Weekly),
+    .contains(&false)
+}
+
+fn frequency(rule: &RRule<Unvalidated>) -> Result<Frequency, RuleError> {
+    match (
+        rule.get_freq(),
+        rule.get_by_month_day(),
+        rule.get_by_set_pos(),
+    ) {
+        (rrule::Frequency::Daily, [], []) => Ok(Frequency::Daily),
+        (rrule::Frequency::Weekly, [], []) => Ok(Frequency::Weekly),
         _ => Err(RuleError::Unsupported),
     }
+}
+
+fn monthly(rule: &RRule<Unvalidated>) -> Result<(Frequency, Option<Weekdays>), RuleError> {
+    let weekday = |nth: i32, day: &Weekday| match i8::try_from(nth) {
+        Ok(nth @ (MonthDay::LAST | 1..=5)) => {
+            Ok((MonthDay::Weekday(nth), Weekdays::new([*day as u8]).ok()))
+        }
+        _ => Err(RuleError::Unsupported),
+    };
+    let (day, weekdays) = match (
+        rule.get_by_month_day(),
+        rule.get_by_weekday(),
+        rule.get_by_set_pos(),
+    ) {
+        ([], [], []) => (MonthDay::Date(AS_FIRST_DATE), None),
+        ([day @ (MonthDay::LAST | 1..=31)], [], []) => (MonthDay::Date(*day), None),
+        ([], [NWeekday::Nth(nth, day)], []) => weekday((*nth).into(), day)?,
+        // Outlook's form.
+        ([], [NWeekday::Every(day)], [nth]) => weekday(*nth, day)?,
+        _ => return Err(RuleError::Unsupported),
+    };
+    Ok((Frequency::Monthly(Since, day), weekdays))
 }
 
 fn weekdays(rule: &RRule<Unvalidated>) -> Result<Option<Weekdays>, RuleError> {
@@ -284,6 +354,26 @@ mod tests {
                 ["2026-03-06", "2026-03-09", "2026-03-13"],
             ),
             (
+                "FREQ=MONTHLY;COUNT=3",
+                "2026-01-31",
+                ["2026-01-31", "2026-03-31", "2026-05-31"],
+            ),
+            (
+                "FREQ=MONTHLY;BYMONTHDAY=-1;COUNT=3",
+                "2026-01-05",
+                ["2026-01-31", "2026-02-28", "2026-03-31"],
+            ),
+            (
+                "FREQ=MONTHLY;BYDAY=2TU;INTERVAL=2;COUNT=3",
+                "2026-11-05",
+                ["2026-11-10", "2027-01-12", "2027-03-09"],
+            ),
+            (
+                "FREQ=MONTHLY;BYDAY=FR;BYSETPOS=-1;COUNT=3",
+                "2026-03-05",
+                ["2026-03-27", "2026-04-24", "2026-05-29"],
+            ),
+            (
                 "freq=weekly;interval=2;wkst=MO;byday=MO,SU;count=3",
                 "2026-03-05",
                 ["2026-03-08", "2026-03-16", "2026-03-22"],
@@ -333,7 +423,11 @@ mod tests {
             ("FREQ=DAILY;PER=DAY;COUNT=1", Malformed),
             ("RRULE:FREQ=DAILY;COUNT=1", Malformed),
             ("FREQ=DAILY;COUNT=1\nCOUNT=2", Malformed),
-            ("FREQ=MONTHLY;COUNT=1", Unsupported),
+            ("FREQ=YEARLY;COUNT=1", Unsupported),
+            ("FREQ=MONTHLY;BYDAY=MO;COUNT=1", Unsupported),
+            ("FREQ=MONTHLY;BYDAY=0MO;COUNT=1", Unsupported),
+            ("FREQ=MONTHLY;BYDAY=-2MO;COUNT=1", Unsupported),
+            ("FREQ=MONTHLY;BYMONTHDAY=1,15;COUNT=1", Unsupported),
             ("FREQ=WEEKLY;BYDAY=1MO;COUNT=1", Unsupported),
             ("FREQ=WEEKLY;BYDAY=;COUNT=1", Unsupported),
             ("FREQ=WEEKLY;BYDAY=XX;COUNT=1", Malformed),
@@ -358,6 +452,14 @@ mod tests {
         let (first, last) = (date("2026-03-05"), date("2026-03-31"));
         for (rule, stored) in [
             ("FREQ=DAILY;COUNT=2", "FREQ=DAILY;UNTIL=20260331"),
+            (
+                "FREQ=MONTHLY;COUNT=2",
+                "FREQ=MONTHLY;BYMONTHDAY=5;UNTIL=20260331",
+            ),
+            (
+                "FREQ=MONTHLY;BYDAY=-1FR;COUNT=2",
+                "FREQ=MONTHLY;BYDAY=-1FR;UNTIL=20260331",
+            ),
             ("FREQ=WEEKLY;COUNT=2", "FREQ=WEEKLY;BYDAY=TH;UNTIL=20260331"),
             (
                 "BYDAY=SU,MO,SU;FREQ=WEEKLY;COUNT=9;INTERVAL=2",

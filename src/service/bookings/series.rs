@@ -13,10 +13,7 @@ use std::collections::BTreeSet;
 
 use mesto_booking::{
     Command, Instant, Placement,
-    bookings::{
-        booking::Booking,
-        group_and_series::{MAX_OCCURRENCES, Series},
-    },
+    bookings::group_and_series::{MAX_OCCURRENCES, Series},
     ids::{DeskId, SeriesId, UserId},
     instant::DAY_MS,
     query,
@@ -29,6 +26,7 @@ use super::{
     group_and_series::{PreparedCommand, RequestedPart, may_see, show_all},
     placement::{beyond_the_calendar, interval},
     recurrence::{Ends, MAX_SPAN_DAYS, Pattern},
+    series_change::own_series,
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected,
@@ -77,6 +75,7 @@ impl Service {
             when: None,
             for_user: wanted.user,
             is_anothers: false,
+            moving: None,
         };
         let blank = vec![one; MAX_OCCURRENCES];
         let build = |view: &ReadView<'_>, _| prepare_series(view, wanted);
@@ -112,23 +111,6 @@ impl Service {
         }
     }
 
-    /// Cancels the bookings of a series that start at `from` or later and can still be given up; cancelling twice changes
-    /// nothing.
-    ///
-    /// # Errors
-    /// Fails if it is not the caller's or none can be given up.
-    pub async fn cancel_series(
-        &self,
-        caller: &Caller,
-        write: &Write,
-        series: SeriesId,
-        from: Option<Instant>,
-    ) -> Result<Indexed<ShownSeries>, Failure> {
-        let (actor, command) = (caller.actor(), Command::CancelSeries { series, from });
-        let proposed = self.propose(actor, write, command).await?;
-        self.show_series(caller, proposed).await
-    }
-
     /// A series of the caller's, or any for an administrator.
     ///
     /// # Errors
@@ -140,11 +122,13 @@ impl Service {
         series: SeriesId,
     ) -> Result<Indexed<ShownSeries>, Failure> {
         let indexed = self.read_own(caller, consistency, |view| {
-            let (series, mut bookings) = query::series(view.store, series)?;
-            let sees = |caller: &Caller| caller.user == series.user || caller.manages(series.space);
-            let caller = view.caller.filter(sees)?;
-            bookings.retain(|booking| may_see(&caller, series.user, booking));
-            shown_series(view, series, &bookings)
+            let (series, bookings, time_zone) = own_series(view, series).ok()?;
+            let bookings = show_all(view, &bookings)?;
+            Some(ShownSeries {
+                series,
+                time_zone,
+                bookings,
+            })
         });
         indexed.await?.found_or(Failure::NotFound("series"))
     }
@@ -169,15 +153,6 @@ impl Service {
         };
         Ok(Indexed { value, index })
     }
-}
-
-fn shown_series(view: &ReadView<'_>, series: Series, bookings: &[Booking]) -> Option<ShownSeries> {
-    let time_zone = query::space(view.store, series.space)?.details.time_zone;
-    Some(ShownSeries {
-        series,
-        time_zone,
-        bookings: show_all(view, bookings)?,
-    })
 }
 
 fn prepare_series(view: &ReadView<'_>, wanted: &NewSeries) -> Result<PreparedCommand, Failure> {
@@ -206,6 +181,7 @@ fn prepare_series(view: &ReadView<'_>, wanted: &NewSeries) -> Result<PreparedCom
         when: Some((placement.interval, space.details.time_zone.clone())),
         for_user: wanted.user,
         is_anothers: false,
+        moving: None,
     };
     Ok(PreparedCommand {
         wanted: occurrences.iter().map(part).collect(),

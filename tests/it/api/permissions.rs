@@ -112,6 +112,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("POST", "/api/v1/bookings/groups/{id}/cancel", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/series", "-xxxx--x-"),
     ("GET", "/api/v1/bookings/series/{id}", "-xxxx-x--"),
+    ("PATCH", "/api/v1/bookings/series/{id}", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/series/{id}/cancel", "-xxxx--x-"),
     // Administrators, and the front desk of the space.
     ("GET", "/api/v1/admin/desks/{id}/check-in-code", "----xx--x"),

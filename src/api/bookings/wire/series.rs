@@ -3,30 +3,34 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Instant,
     bookings::{
         group_and_series::MAX_OCCURRENCES,
-        recurrence::{Frequency, Weekdays},
+        recurrence::{Frequency, MonthDay, Weekdays},
     },
+    format::Since,
     spaces::calendar::LocalDate,
 };
 use mesto_service::{
     Failure,
     bookings::{
-        recurrence::{Ends, MAX_INTERVAL, Pattern, RuleError},
+        recurrence::{AS_FIRST_DATE, Ends, MAX_INTERVAL, Pattern, RuleError},
         series::{NewSeries, ShownSeries},
+        series_change::{Bound, SeriesEdit},
     },
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::booking::{BookingBody, optional};
-use crate::wire::{Fields, show_instant};
+use crate::{
+    spaces::wire::{given, parse_minute},
+    wire::{Fields, show_instant},
+};
 
 const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 
 /// A recurring booking: all occurrences, or none. The recurrence is given by `every` and `until`, or by `rrule`.
-#[derive(Debug, Deserialize, ToSchema)]
+#[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SeriesRequest {
     /// The desk's id.
@@ -42,11 +46,11 @@ pub struct SeriesRequest {
     #[serde(default)]
     #[schema(example = "2026-03-02T11:00:00+03:00", format = DateTime)]
     pub ends_at: Option<String>,
-    /// `day` or `week`.
+    /// `day`, `week` or `month`. A month repeats the date of `starts_at`, or with one of `weekdays` its week: the second Tuesday.
     #[serde(default)]
-    #[schema(example = "week", pattern = "^(day|week)$")]
+    #[schema(example = "week", pattern = "^(day|week|month)$")]
     pub every: Option<String>,
-    /// How many days or weeks from one to the next, 1 to 52. 1 if left out. Weeks begin on Monday.
+    /// How many days, weeks or months from one to the next, 1 to 52. 1 if left out. Weeks begin on Monday.
     #[serde(default)]
     #[schema(minimum = 1, maximum = 52)]
     pub interval: Option<u8>,
@@ -80,10 +84,40 @@ pub struct SeriesRequest {
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SeriesCancelRequest {
-    /// Only bookings that start at this time or later; all if omitted.
+    /// Only bookings that start at this time or later, or on this local date or later; all if omitted.
     #[serde(default)]
-    #[schema(format = DateTime)]
+    #[schema(example = "2026-12-21", min_length = 10, max_length = 35)]
     pub from: Option<String>,
+    /// Only bookings that start at this time or earlier, or on this local date or earlier.
+    #[serde(default)]
+    #[schema(example = "2027-01-01", min_length = 10, max_length = 35)]
+    pub until: Option<String>,
+}
+
+/// A change of a series' upcoming bookings. Each keeps its date, and the values that are omitted.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct SeriesChangeRequest {
+    /// Only bookings that start at this time or later, or on this local date or later; all if omitted.
+    #[serde(default)]
+    #[schema(example = "2026-04-01", min_length = 10, max_length = 35)]
+    pub from: Option<String>,
+    /// To which desk.
+    #[serde(default)]
+    #[schema(pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub desk: Option<String>,
+    /// The local start time. Without `end_time`, each booking keeps its length.
+    #[serde(default)]
+    #[schema(example = "10:00", pattern = "^[0-2][0-9]:[0-5][0-9]$")]
+    pub start_time: Option<String>,
+    /// The local end time, up to `24:00`.
+    #[serde(default)]
+    #[schema(example = "11:30", pattern = "^[0-2][0-9]:[0-5][0-9]$")]
+    pub end_time: Option<String>,
+    /// The new title; `null` removes it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
+    pub title: Option<Option<String>>,
 }
 
 /// A series.
@@ -164,12 +198,28 @@ impl SeriesRequest {
         let frequency = match self.every.as_deref() {
             Some("day") => Some(Frequency::Daily),
             Some("week") => Some(Frequency::Weekly),
+            Some("month") => match self.weekdays.as_deref() {
+                None => Some(Frequency::Monthly(Since, MonthDay::Date(AS_FIRST_DATE))),
+                Some([_]) => Some(Frequency::Monthly(Since, MonthDay::Weekday(AS_FIRST_DATE))),
+                Some(_) => {
+                    fields.refuse(
+                        "/weekdays",
+                        "mismatch",
+                        "a monthly series has one weekday, or none",
+                    );
+                    None
+                }
+            },
             Some(_) => {
-                fields.refuse("/every", "malformed", "it is day or week");
+                fields.refuse("/every", "malformed", "it is day, week or month");
                 None
             }
             None => {
-                fields.refuse("/every", "missing", "say every day or week, or a rule");
+                fields.refuse(
+                    "/every",
+                    "missing",
+                    "say every day, week or month, or a rule",
+                );
                 None
             }
         };
@@ -227,11 +277,53 @@ fn weekdays(fields: &mut Fields, names: &[String]) -> Option<Weekdays> {
     days
 }
 
+fn bound(fields: &mut Fields, pointer: &str, text: Option<&str>) -> Option<Bound> {
+    match text?.parse::<LocalDate>() {
+        Ok(date) => Some(Bound::On(date)),
+        Err(_) => fields.bound(pointer, text?).map(Bound::At),
+    }
+}
+
 impl SeriesCancelRequest {
-    pub fn parse(&self) -> Result<Option<Instant>, Failure> {
+    pub fn parse(&self) -> Result<(Option<Bound>, Option<Bound>), Failure> {
         let mut fields = Fields::new();
-        let from = optional(self.from.as_deref(), |text| fields.bound("/from", text));
-        fields.finish(from)
+        let from = bound(&mut fields, "/from", self.from.as_deref());
+        let until = bound(&mut fields, "/until", self.until.as_deref());
+        fields.finish(Some((from, until)))
+    }
+}
+
+impl SeriesChangeRequest {
+    pub fn parse(&self) -> Result<SeriesEdit, Failure> {
+        let mut fields = Fields::new();
+        if [&self.desk, &self.start_time, &self.end_time] == [&None; 3] && self.title.is_none() {
+            fields.refuse(
+                "",
+                "empty",
+                "name a desk, a start time, an end time or a title",
+            );
+        }
+        let mut minute = |pointer, text: Option<&str>, last| {
+            let minute = parse_minute(text?).filter(|minute| *minute <= last);
+            if minute.is_none() {
+                fields.refuse(pointer, "malformed", "it is a local time, HH:MM");
+            }
+            minute
+        };
+        let edit = SeriesEdit {
+            start_minute: minute("/start_time", self.start_time.as_deref(), 24 * 60 - 1),
+            end_minute: minute("/end_time", self.end_time.as_deref(), 24 * 60),
+            from: bound(&mut fields, "/from", self.from.as_deref()),
+            desk: self
+                .desk
+                .as_ref()
+                .and_then(|text| fields.parse("/desk", text)),
+            title: self
+                .title
+                .as_ref()
+                .map(|title| fields.text("/title", title.as_ref()?)),
+        };
+        fields.finish(Some(edit))
     }
 }
 

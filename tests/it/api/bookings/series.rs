@@ -333,7 +333,7 @@ async fn invalid_series_names_its_errors() {
             "/every",
             "mismatch",
         ),
-        (ruled("FREQ=MONTHLY;COUNT=2"), "/rrule", "unsupported"),
+        (ruled("FREQ=YEARLY;COUNT=2"), "/rrule", "unsupported"),
         (ruled("FREQ=DAILY"), "/rrule", "malformed"),
         (ruled("FREQ=DAILY;COUNT=41"), "/rrule", "out_of_range"),
         (ruled("FREQ=DAILY;COUNT=0"), "/rrule", "out_of_range"),

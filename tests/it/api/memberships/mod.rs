@@ -2,7 +2,6 @@
 
 mod allowances;
 mod assignments;
-mod club;
 mod months;
 mod passes;
 mod plans;
@@ -11,6 +10,7 @@ mod teams;
 mod terms;
 mod usage;
 
+use super::club;
 use serde_json::{Value, json};
 
 use super::fixture::{Call, Fixture, OPERATOR, Response, get, nevsky, patch, post, put};
@@ -37,7 +37,7 @@ fn set_plan(email: &str, plan: &Value) -> Call {
     call.json(&json!({"plan": plan}))
 }
 
-fn id(body: &Value) -> &str {
+pub(super) fn id(body: &Value) -> &str {
     body["id"].as_str().expect("an id")
 }
 
@@ -51,7 +51,7 @@ fn is_bad_field(response: &Response, pointer: &str) {
 }
 
 /// A second space, which never closes, in Berlin. Returns its desk and its room.
-async fn berlin(app: &Fixture) -> (String, String) {
+pub(super) async fn berlin(app: &Fixture) -> (String, String) {
     let mut space = nevsky();
     let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
     let hours = days.map(|day| (day.to_owned(), json!([["00:00", "24:00"]])));
@@ -67,7 +67,7 @@ async fn berlin(app: &Fixture) -> (String, String) {
     (id(&desks[0]).to_owned(), id(&desks[1]).to_owned())
 }
 
-fn book(token: &str, desk: &str, starts_at: &str, ends_at: &str) -> Call {
+pub(super) fn book(token: &str, desk: &str, starts_at: &str, ends_at: &str) -> Call {
     let body = json!({"desk": desk, "starts_at": starts_at, "ends_at": ends_at});
     post("/api/v1/bookings").token(token).json(&body)
 }

@@ -380,6 +380,7 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
             Command::CancelSeries {
                 series: SeriesId::from_number((group + 2) << 16),
                 from: Some(moment(9, 0)),
+                until: Default::default(),
             },
         ),
     ]

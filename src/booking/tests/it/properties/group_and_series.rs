@@ -345,7 +345,15 @@ impl Pair {
             let since = from.unwrap_or(Instant::EPOCH);
             let model = &mut self.model;
             let expected = model.cancel_parts(index, actor, group_or_series, since, Kind::Series);
-            self.compare_all(actor, Command::CancelSeries { series, from }, expected);
+            self.compare_all(
+                actor,
+                Command::CancelSeries {
+                    series,
+                    from,
+                    until: Default::default(),
+                },
+                expected,
+            );
         }
     }
 

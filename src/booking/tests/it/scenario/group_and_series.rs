@@ -71,6 +71,7 @@ impl Story {
                 Command::CancelSeries {
                     series: self.one_series(series),
                     from: line.options.get("from").map(|time| self.time(time)),
+                    until: Default::default(),
                 },
             ),
             _ => return None,
@@ -220,7 +221,14 @@ fn largest_group_and_series_and_their_replies_fit_the_store() {
         Some((made.clone(), bookings))
     );
     let (series, from) = (made.id, None);
-    world.must(anna, Command::CancelSeries { series, from });
+    world.must(
+        anna,
+        Command::CancelSeries {
+            series,
+            from,
+            until: Default::default(),
+        },
+    );
     world.assert_values_fit();
     assert!(
         world.largest_value() > MAX_VALUE_BYTES * 3 / 4,

@@ -1,38 +1,38 @@
-//! A space in Berlin with a desk and a room, and short calls for the tests of allowances. It is Monday, 2 March 2026.
+//! A space in Berlin with a desk and a room, and short calls for the tests of allowances and meetings. It is Monday, 2 March 2026.
 
 use serde_json::{Value, json};
 
-use super::{berlin, book, id};
+use super::memberships::{berlin, book, id};
 use crate::api::{
     fixture::{Fixture, OPERATOR, Response, get, patch, post},
     imports,
 };
 
-pub(super) struct Club {
-    pub(super) app: Fixture,
-    pub(super) desk: String,
-    pub(super) room: String,
+pub(crate) struct Club {
+    pub(crate) app: Fixture,
+    pub(crate) desk: String,
+    pub(crate) room: String,
 }
 
-pub(super) fn days(amount: u32, kind: &str) -> Value {
+pub(crate) fn days(amount: u32, kind: &str) -> Value {
     json!({"unit": "days", "amount": amount, "kinds": [kind]})
 }
 
-pub(super) fn hours(amount: u32, kind: &str) -> Value {
+pub(crate) fn hours(amount: u32, kind: &str) -> Value {
     json!({"unit": "hours", "amount": amount, "kinds": [kind]})
 }
 
-pub(super) fn with_overage(mut allowance: Value) -> Value {
+pub(crate) fn with_overage(mut allowance: Value) -> Value {
     allowance["overage"] = true.into();
     allowance
 }
 
-pub(super) fn email(name: &str) -> String {
+pub(crate) fn email(name: &str) -> String {
     format!("{name}@example.com")
 }
 
 /// A local date of 2026 such as `03-10`, and an hour after its midnight by the clock.
-pub(super) fn local(date: &str, hour: i64) -> String {
+pub(crate) fn local(date: &str, hour: i64) -> String {
     let midnight: jiff::civil::DateTime = format!("2026-{date}T00:00").parse().expect("a date");
     let at = midnight + jiff::SignedDuration::from_hours(hour);
     at.in_tz("Europe/Berlin")
@@ -42,7 +42,7 @@ pub(super) fn local(date: &str, hour: i64) -> String {
 }
 
 impl Club {
-    pub(super) async fn new(members: &[&str]) -> Self {
+    pub(crate) async fn new(members: &[&str]) -> Self {
         let app = Fixture::new();
         let (desk, room) = berlin(&app).await;
         for name in members {
@@ -51,11 +51,11 @@ impl Club {
         Self { app, desk, room }
     }
 
-    pub(super) async fn token(&self, name: &str) -> String {
+    pub(crate) async fn token(&self, name: &str) -> String {
         self.app.access(&email(name)).await
     }
 
-    pub(super) async fn admin_post(&self, path: &str, body: &Value) -> Response {
+    pub(crate) async fn admin_post(&self, path: &str, body: &Value) -> Response {
         self.app
             .send(
                 post(&format!("/api/v1/admin/{path}"))
@@ -65,7 +65,7 @@ impl Club {
             .await
     }
 
-    pub(super) async fn admin_patch(&self, path: &str, body: &Value) -> Response {
+    pub(crate) async fn admin_patch(&self, path: &str, body: &Value) -> Response {
         self.app
             .send(
                 patch(&format!("/api/v1/admin/{path}"))
@@ -75,22 +75,22 @@ impl Club {
             .await
     }
 
-    pub(super) async fn change(&self, path: &str, body: Value) -> Value {
+    pub(crate) async fn change(&self, path: &str, body: Value) -> Value {
         succeeded(self.admin_patch(path, &body).await)
     }
 
-    pub(super) async fn read(&self, path: &str) -> Value {
+    pub(crate) async fn read(&self, path: &str) -> Value {
         self.app
             .succeeds(get(&format!("/api/v1/admin/{path}")).token(OPERATOR))
             .await
     }
 
-    pub(super) async fn set(&self, name: &str, body: Value) -> Value {
+    pub(crate) async fn set(&self, name: &str, body: Value) -> Value {
         self.change(&format!("users/{}", email(name)), body).await
     }
 
     /// Gives a member a plan of their own, which has their name.
-    pub(super) async fn plan(&self, name: &str, allowances: &[Value]) {
+    pub(crate) async fn plan(&self, name: &str, allowances: &[Value]) {
         self.app
             .give_plan(
                 &email(name),
@@ -100,7 +100,7 @@ impl Club {
     }
 
     /// Creates the team Acme, which its first member manages.
-    pub(super) async fn team(&self, members: &[&str], allowances: &[Value]) {
+    pub(crate) async fn team(&self, members: &[&str], allowances: &[Value]) {
         succeeded(
             self.admin_post("teams", &json!({"name": "Acme", "allowances": allowances}))
                 .await,
@@ -111,14 +111,14 @@ impl Club {
         }
     }
 
-    pub(super) async fn pass(&self, name: &str, pass: Value) -> Value {
+    pub(crate) async fn pass(&self, name: &str, pass: Value) -> Value {
         succeeded(
             self.admin_post(&format!("users/{}/passes", email(name)), &pass)
                 .await,
         )
     }
 
-    pub(super) async fn try_book(
+    pub(crate) async fn try_book(
         &self,
         name: &str,
         place: &str,
@@ -135,7 +135,7 @@ impl Club {
     }
 
     /// Returns the booking's id.
-    pub(super) async fn book(
+    pub(crate) async fn book(
         &self,
         name: &str,
         place: &str,
@@ -145,7 +145,7 @@ impl Club {
         id(&succeeded(self.try_book(name, place, date, hours).await)).to_owned()
     }
 
-    pub(super) async fn is_refused(
+    pub(crate) async fn is_refused(
         &self,
         name: &str,
         place: &str,
@@ -157,7 +157,7 @@ impl Club {
         response.body["quota"].clone()
     }
 
-    pub(super) async fn try_move(
+    pub(crate) async fn try_move(
         &self,
         name: &str,
         booking: &str,
@@ -169,13 +169,13 @@ impl Club {
         self.app.send(call.json(&body)).await
     }
 
-    pub(super) async fn cancel(&self, name: &str, booking: &str) {
+    pub(crate) async fn cancel(&self, name: &str, booking: &str) {
         let call = post(&format!("/api/v1/bookings/{booking}/cancel"));
         self.app.succeeds(call.token(&self.token(name).await)).await;
     }
 
     /// Imports bookings of 9:00 to 11:00.
-    pub(super) async fn import(&self, name: &str, label: &str, dates: &[&str]) {
+    pub(crate) async fn import(&self, name: &str, label: &str, dates: &[&str]) {
         let row = |date: &&str| {
             format!(
                 "{},{label},{},{}\n",
@@ -190,7 +190,7 @@ impl Club {
     }
 
     /// Each allowance of a month as `source used/amount`, with `+overage` if there is any.
-    pub(super) async fn balances(&self, name: &str, month: &str) -> String {
+    pub(crate) async fn balances(&self, name: &str, month: &str) -> String {
         let call =
             get(&format!("/api/v1/me/plan?month=2026-{month}")).token(&self.token(name).await);
         let body = self.app.succeeds(call).await;
@@ -224,7 +224,7 @@ impl Club {
     }
 
     /// Sets the clock, and lets the timers fire.
-    pub(super) async fn go_to(&self, date: &str, hour: i64) {
+    pub(crate) async fn go_to(&self, date: &str, hour: i64) {
         let then: jiff::Timestamp = local(date, hour).parse().expect("a time");
         self.app
             .clock
@@ -233,7 +233,7 @@ impl Club {
     }
 
     /// The lines of the statement's CSV file, without its header.
-    pub(super) async fn statement(&self, month: &str) -> Vec<String> {
+    pub(crate) async fn statement(&self, month: &str) -> Vec<String> {
         let call = get(&format!(
             "/api/v1/admin/exports/statement?month=2026-{month}"
         ))
@@ -251,7 +251,7 @@ impl Club {
 }
 
 #[track_caller]
-pub(super) fn succeeded(response: Response) -> Value {
+pub(crate) fn succeeded(response: Response) -> Value {
     assert!(response.status.is_success(), "{response:?}");
     response.body
 }

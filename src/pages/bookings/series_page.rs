@@ -1,0 +1,307 @@
+//! The page of a series: its bookings, changing them, and cancelling some or all.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_api::{
+    bookings::wire::series::{SeriesCancelRequest, SeriesChangeRequest},
+    problem::{Code, Problem},
+};
+use mesto_booking::{
+    Instant,
+    bookings::recurrence::{Frequency, MonthDay, Recurrence, Weekdays},
+    ids::SeriesId,
+    spaces::layout::Desk,
+};
+use mesto_service::{
+    Failure, RefusedPart,
+    bookings::{my_bookings::BookingWithPlace, series::ShownSeries},
+};
+
+use super::{groups::is_open, row, series::in_the_way};
+use crate::{
+    PageError, PageResult,
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        dates,
+        form::Form,
+        input::{Input, alert, choice},
+        layout::{NavItem, Page, icon, redirect},
+        links,
+        locale::Locale,
+    },
+};
+
+/// A form that was refused.
+struct Refused<'a> {
+    form: &'a Form,
+    problem: Problem,
+    parts: Vec<RefusedPart>,
+}
+
+pub(crate) async fn show(
+    ctx: PageContext,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    let note = links::parameter(&query.unwrap_or_default(), "done");
+    page(&ctx, series_id(&id)?, note.as_deref(), None).await
+}
+
+async fn page(
+    ctx: &PageContext,
+    id: SeriesId,
+    note: Option<&str>,
+    refused: Option<&Refused<'_>>,
+) -> PageResult {
+    let (caller, service, locale) = (ctx.member()?.caller, ctx.service(), &ctx.locale);
+    let found = read(|consistency| service.series(&caller, consistency, id)).await?;
+    let ShownSeries {
+        series, bookings, ..
+    } = found.indexed.value;
+    let placed = service.with_places(bookings).await?;
+    let now = Instant::from_ms(service.now_ms());
+    let open = Vec::from_iter(placed.iter().filter(|placed| is_open(placed, now)));
+    let desks = match open.first() {
+        Some(next) => desks_like(ctx, next).await,
+        None => Vec::new(),
+    };
+    // The URL may be revisited later, so show the note only if it is still true.
+    let note = note
+        .filter(|it| *it == "cancelled" || matches!(*it, "booked" | "changed") && !open.is_empty());
+    let problem = refused.map(|it| &it.problem);
+    let main = html! {
+        @if let Some(note) = note {
+            div.banner.done role="status" { (icon("check")) strong { (locale.t(&format!("done-series-{note}"))) } }
+        }
+        p.eyebrow { (locale.t("series")) }
+        h1 { (describe_rule(locale, &series.rule)) }
+        (alert(ctx, problem))
+        @if let Some(refused) = refused { (in_the_way(ctx, &refused.parts)) }
+        @if !open.is_empty() {
+            div.series-edit { (change_form(ctx, id, (&open, &desks), refused)) (holiday_form(ctx, id, refused)) }
+        }
+        ol.bookings { @for placed in &placed { (row(ctx, placed, now)) } }
+        div.actions {
+            @if !open.is_empty() { (cancel_form(ctx, id, None, &locale.t_with("series-cancel", &[("count", open.len().into())]))) }
+            a.button href="/bookings" { (locale.t("all-bookings")) }
+        }
+    };
+    let status = problem.map(|it| it.code().status()).unwrap_or_default();
+    let page = Page::new(locale.t("series"), NavItem::Bookings, main).status(status);
+    Ok(page.at_index(found.indexed.index, found.stale).show(ctx))
+}
+
+/// The desks in use that have the kind and the space of a booking's desk.
+async fn desks_like(ctx: &PageContext, placed: &BookingWithPlace) -> Vec<Desk> {
+    let slug = placed.space.details.slug.as_str();
+    let Ok(whole) = read(|consistency| ctx.service().space(ctx.viewer(), consistency, slug)).await
+    else {
+        return Vec::new();
+    };
+    let desks = whole
+        .indexed
+        .value
+        .halls
+        .iter()
+        .flat_map(|(_, desks)| desks);
+    desks
+        .filter(|it| it.active && it.kind() == placed.desk.kind())
+        .cloned()
+        .collect()
+}
+
+/// An input with its name, type and message, which shows what was sent.
+fn input(
+    ctx: &PageContext,
+    (name, kind, label): (&str, &str, &str),
+    required: bool,
+    refused: Option<&Refused<'_>>,
+) -> Markup {
+    let input = Input {
+        name,
+        label: ctx.locale.t(label),
+        kind,
+        complete: "off",
+        value: refused.map(|it| it.form.text(name)).unwrap_or_default(),
+        hint: None,
+        required,
+    };
+    html! { div { (input.show(ctx, refused.map(|it| &it.problem))) } }
+}
+
+fn change_form(
+    ctx: &PageContext,
+    id: SeriesId,
+    (open, desks): (&[&BookingWithPlace], &[Desk]),
+    refused: Option<&Refused<'_>>,
+) -> Markup {
+    let (locale, refused) = (
+        &ctx.locale,
+        refused.filter(|it| it.form.path().ends_with("/change")),
+    );
+    let sent = |name| refused.map(|it| it.form.text(name)).unwrap_or_default();
+    let dates = open.iter().map(|it| {
+        let (starts, zone) = (
+            it.shown.details.booking.interval.starts(),
+            &it.shown.details.time_zone,
+        );
+        (
+            links::instant(starts),
+            locale.short_date(dates::local_date(starts, zone)),
+        )
+    });
+    let unchanged = (String::new(), locale.t("series-unchanged"));
+    let desks = [unchanged].into_iter().chain(
+        desks
+            .iter()
+            .map(|it| (it.id.to_string(), it.label.to_string())),
+    );
+    html! {
+        details.card open[refused.is_some()] { summary { (locale.t("series-change")) }
+            form.stack method="post" action={ "/series/" (id) "/change" } data-send {
+                (ctx.hidden_fields())
+                p.hint { (locale.t("series-change-hint")) }
+                div.columns {
+                    (choice("from", &locale.t("series-change-from"), dates, &sent("from")))
+                    (choice("desk", &locale.t("where"), desks, &sent("desk")))
+                    (input(ctx, ("start_time", "time", "from"), false, refused))
+                    (input(ctx, ("end_time", "time", "to"), false, refused))
+                    (input(ctx, ("title", "text", "title"), false, refused))
+                }
+                button.main { (locale.t("series-change-confirm")) }
+            }
+        }
+    }
+}
+
+fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) -> Markup {
+    let refused = refused.filter(|it| it.form.path().ends_with("/cancel"));
+    html! {
+        details.card open[refused.is_some()] { summary { (ctx.locale.t("series-holiday")) }
+            form.stack method="post" action={ "/series/" (id) "/cancel" } data-send {
+                (ctx.hidden_fields())
+                div.columns {
+                    (input(ctx, ("from", "date", "series-holiday-first"), true, refused))
+                    (input(ctx, ("until", "date", "series-holiday-last"), true, refused))
+                }
+                button.danger { (ctx.locale.t("series-holiday-confirm")) }
+            }
+        }
+    }
+}
+
+/// Changes the upcoming bookings from a date on. A blank field changes nothing.
+pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    let (caller, id, keyed) = (ctx.member()?.caller, series_id(&id)?, form.write());
+    let request = SeriesChangeRequest {
+        from: form.optional("from"),
+        desk: form.optional("desk"),
+        start_time: form.optional("start_time"),
+        // A time input cannot say 24:00.
+        end_time: form
+            .optional("end_time")
+            .map(|it| it.replace("00:00", "24:00")),
+        title: form.optional("title").map(Some),
+    };
+    let changed = async {
+        let edit = request.parse()?;
+        write(|| ctx.service().change_series(&caller, &keyed, id, &edit))
+            .await
+            .0
+    };
+    after(&ctx, id, &form, changed.await.map(|_| "changed")).await
+}
+
+/// Cancels the series' bookings that can still be cancelled, either all or those within a range.
+pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    let (caller, id, keyed) = (ctx.member()?.caller, series_id(&id)?, form.write());
+    let request = SeriesCancelRequest {
+        from: form.optional("from"),
+        until: form.optional("until"),
+    };
+    let cancelled = async {
+        let range = request.parse()?;
+        write(|| ctx.service().cancel_series(&caller, &keyed, id, range))
+            .await
+            .0
+    };
+    after(&ctx, id, &form, cancelled.await.map(|_| "cancelled")).await
+}
+
+/// Shows the series with the note that `result` names, or with what is wrong with the form.
+async fn after(
+    ctx: &PageContext,
+    id: SeriesId,
+    form: &Form,
+    result: Result<&str, Failure>,
+) -> PageResult {
+    let failure = match result {
+        Ok(note) => return Ok(redirect(&format!("/series/{id}?done={note}"), Vec::new())),
+        Err(failure) => failure,
+    };
+    let problem = Problem::from(failure.clone());
+    let parts = match failure {
+        Failure::Refused(refused) if problem.code() == Code::Conflicts => refused.parts,
+        Failure::Fields(_) => Vec::new(),
+        failure => return Err(PageError::of_form(failure, ctx, form)),
+    };
+    page(
+        ctx,
+        id,
+        None,
+        Some(&Refused {
+            form,
+            problem,
+            parts,
+        }),
+    )
+    .await
+}
+
+/// When it repeats, in words.
+fn describe_rule(locale: &Locale, rule: &Recurrence) -> String {
+    let days = rule
+        .weekdays
+        .iter()
+        .map(|day| locale.t(&format!("weekday-{}-short", day + 1)));
+    let days: Vec<String> = days.collect();
+    let (every, day) = match rule.frequency {
+        Frequency::Weekly => ("series-weekly", 0),
+        Frequency::Daily if rule.weekdays == Weekdays::ALL => ("series-daily", 0),
+        Frequency::Daily => ("series-daily-on", 0),
+        Frequency::Monthly(_, MonthDay::Date(day)) => ("series-monthly", day),
+        Frequency::Monthly(_, MonthDay::Weekday(nth)) => ("series-monthly-on", nth),
+    };
+    let months = locale.t_with("series-months", &[("count", rule.interval.into())]);
+    locale.t_with(
+        every,
+        &[
+            ("count", rule.interval.into()),
+            ("months", months.into()),
+            ("day", day.max(0).into()),
+            ("days", days.join(", ").into()),
+            ("until", locale.short_date(rule.until).into()),
+        ],
+    )
+}
+
+/// Renders the button that cancels all upcoming occurrences, or those from a given one on.
+pub(crate) fn cancel_form(
+    ctx: &PageContext,
+    id: SeriesId,
+    from: Option<Instant>,
+    word: &str,
+) -> Markup {
+    html! {
+        form method="post" action={ "/series/" (id) "/cancel" } data-send {
+            (ctx.hidden_fields())
+            @if let Some(from) = from { input type="hidden" name="from" value=(links::instant(from)); }
+            button.quiet { (word) }
+        }
+    }
+}
+
+fn series_id(text: &str) -> Result<SeriesId, Failure> {
+    text.parse().map_err(|_| Failure::NotFound("series"))
+}
