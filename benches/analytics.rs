@@ -66,6 +66,7 @@ impl Year {
             rules: Rules::default(),
             open: true,
             visibility: mesto_booking::format::Added(None),
+            questions: Default::default(),
         };
         let put = Command::PutSpace {
             space: None,

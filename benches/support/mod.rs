@@ -86,6 +86,7 @@ impl Space {
             },
             open: true,
             visibility: mesto_booking::format::Added(None),
+            questions: Default::default(),
         };
         let put = Command::PutSpace {
             space: None,

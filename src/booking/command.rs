@@ -519,6 +519,8 @@ pub enum Command {
         rule: Recurrence,
         /// One to [`MAX_OCCURRENCES`](crate::bookings::group_and_series::MAX_OCCURRENCES), as the proposer worked them out.
         occurrences: Vec<Placement>,
+        /// The answers of every booking.
+        answers: Added<8, Vec<crate::meetings::question::Answer>>,
     },
     /// Cancels the bookings of a series that can still be given up. As [`Self::CreateBooking`].
     CancelSeries {
@@ -657,6 +659,11 @@ pub enum Command {
     ChangeSeries {
         since: Since<8>,
         change: SeriesChange,
+    },
+    /// Approval, attendees, visitors, requests from the public, and devices.
+    Meeting {
+        since: Since<8>,
+        command: crate::meetings::MeetingCommand,
     },
 }
 

@@ -32,6 +32,7 @@
 //! | 8 | phone numbers and staff notes; changing an account's address; the front desk's access to members |
 //! | 8 | staff can undo a check-in and a booking that they have just made |
 //! | 8 | allowances, passes, teams, the next plan and the default plan; the clock change within a booking; charging no-shows |
+//! | 8 | monthly series, and changes of a series; approval, questions, attendees, visitors, public requests and devices |
 
 use std::cell::Cell;
 
@@ -134,6 +135,8 @@ gates! {
     changes_addresses = 8;
     /// Whether bookings are charged to allowances, and former plans and teams are remembered.
     has_allowances = 8;
+    /// Whether there are [meetings](crate::meetings), and with them an index of staff.
+    has_meetings = 8;
 }
 
 thread_local! {

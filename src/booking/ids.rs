@@ -161,6 +161,16 @@ id!(
     "pas_"
 );
 id!(
+    /// A visitor without a desk: `vis_…`.
+    VisitorId,
+    "vis_"
+);
+id!(
+    /// A display or a door: `dev_…`.
+    DeviceId,
+    "dev_"
+);
+id!(
     /// An identity provider: `idp_…`.
     ProviderId,
     "idp_"

@@ -151,6 +151,20 @@ pub enum Invalid {
     ManagerWithoutTeam,
     #[error("a next plan begins on the first of a month that has not begun")]
     NextPlanFrom,
+    #[error("there are at most 5 questions, each with a key of its own")]
+    Questions,
+    #[error("a choice has 1 to 20 different options, and other questions have none")]
+    QuestionOptions,
+    #[error("the questions and the reasons for closures are too long together; shorten some")]
+    QuestionText,
+    #[error("there are at most 50 attendees, each with an address or a name, and each once")]
+    Attendees,
+    #[error("only a room has attendees")]
+    AttendeesOutsideRoom,
+    #[error("a visitor is expected between a day ago and 366 days from now")]
+    ExpectedAt,
+    #[error("a device has at most 64 desks, all of its space")]
+    DeviceDesks,
 }
 
 impl Invalid {
@@ -170,7 +184,7 @@ impl Invalid {
             Invalid::Walls => "walls",
             Invalid::PlanLabels => "labels",
             Invalid::Zones => "zones",
-            Invalid::DeskCount => "desks",
+            Invalid::DeskCount | Invalid::DeviceDesks => "desks",
             Invalid::DeskPosition => "at",
             Invalid::DeskRotation => "rotation_degrees",
             Invalid::DeskFeatures => "features",
@@ -193,6 +207,9 @@ impl Invalid {
             Invalid::PassExpiry => "expires_on",
             Invalid::ManagerWithoutTeam => "manages_team",
             Invalid::NextPlanFrom => "next_plan",
+            Invalid::Questions | Invalid::QuestionOptions | Invalid::QuestionText => "questions",
+            Invalid::Attendees | Invalid::AttendeesOutsideRoom => "attendees",
+            Invalid::ExpectedAt => "expected_at",
             Invalid::HoursPerMonth => "hours_per_month",
             Invalid::InviteTtl | Invalid::ApiTokenTtl => "expires_in_days",
             Invalid::Scopes => "scopes",

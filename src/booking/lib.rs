@@ -51,6 +51,7 @@ mod invalid;
 mod keys;
 pub mod ledger;
 pub mod mail;
+pub mod meetings;
 pub mod memberships;
 mod named;
 pub mod query;

@@ -316,6 +316,18 @@ pub fn notification_of_any_age(
             subject,
         });
     }
+    if let EventKind::AttendeeEmailDue {
+        booking, number, ..
+    } = event.kind
+    {
+        let user = of_attendee(store, (booking, number), topic)?;
+        return Some(Notification {
+            email,
+            topic,
+            user,
+            subject,
+        });
+    }
     let user = match subject {
         Subject::Booking(booking) => of_booking(store, event, topic, booking, now)?,
         Subject::Wait(_) => match event.kind {
@@ -336,6 +348,24 @@ pub fn notification_of_any_age(
         user,
         subject,
     })
+}
+
+/// The account of an attendee who is to be emailed, or the organiser's for an outsider. An email that a later change has overtaken is
+/// left out, because that change has its own.
+fn of_attendee(
+    store: &dyn Store,
+    (booking, number): (BookingId, u16),
+    topic: Topic,
+) -> Option<UserId> {
+    let attendee = keys::ATTENDEE.get(store, (booking, number))?;
+    let booking = keys::BOOKING.get(store, booking)?;
+    let is_on = attendee.is_invited() && booking.is_active();
+    let preferences = attendee
+        .user
+        .and_then(|user| keys::PREFERENCES.get(store, user));
+    let is_wanted = !preferences.is_some_and(|it| it.silent.contains(&topic));
+    (is_wanted && is_on == (topic != Topic::Cancelled))
+        .then_some(attendee.user.unwrap_or(booking.user))
 }
 
 /// The member to whom an event sends an invitation, if they still need one. It has no age limit: nothing else lets them know.
@@ -400,7 +430,12 @@ fn is_covered_by_adjacent(
     let records = keys::ledger::from(store, (event.index, ordinal), 1);
     let beside = records.first().map(|record| &record.event);
     let beside = beside.filter(|it| (it.index, it.ordinal) == (event.index, ordinal));
-    let beside = beside.filter(|it| !matches!(it.kind, EventKind::GuestEmailDue { .. }));
+    let beside = beside.filter(|it| {
+        !matches!(
+            it.kind,
+            EventKind::GuestEmailDue { .. } | EventKind::AttendeeEmailDue { .. }
+        )
+    });
     let adjacent = beside.and_then(|beside| subject(&beside.kind));
     adjacent.is_some_and(|(other, of)| {
         let tells = matches!(
@@ -425,10 +460,13 @@ pub fn subject(kind: &EventKind) -> Option<(Topic, Subject)> {
         EventKind::NoShow { booking, .. } => of(Topic::NoShow, booking),
         EventKind::Promoted { booking, .. } => of(Topic::Promoted, booking),
         EventKind::HeldFor { booking, .. } => of(Topic::Held, booking),
-        EventKind::HoldConfirmed { booking, .. } => of(Topic::Booked, booking),
+        EventKind::HoldConfirmed { booking, .. } | EventKind::Approved { booking } => {
+            of(Topic::Booked, booking)
+        }
         EventKind::HoldExpired { booking, .. } => of(Topic::HoldExpired, booking),
         EventKind::ReminderDue { booking, .. } => of(Topic::Reminder, booking),
-        EventKind::GuestEmailDue { booking, topic } => of(*topic, booking),
+        EventKind::GuestEmailDue { booking, topic }
+        | EventKind::AttendeeEmailDue { booking, topic, .. } => of(*topic, booking),
         EventKind::WaitEnded { wait, .. } => Some((Topic::WaitEnded, Subject::Wait(*wait))),
         _ => None,
     }

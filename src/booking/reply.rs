@@ -184,6 +184,9 @@ pub enum Outcome {
     Team(Team),
     TeamInvitation(TeamInvitation),
     Pass(Pass),
+    /// Only the id, so that no stored reply has a visitor's name.
+    Visitor(crate::ids::VisitorId),
+    Device(crate::ids::DeviceId),
 }
 
 /// The reason why a command was refused. Variants are in order of precedence: if several apply, the first is returned. New
@@ -460,6 +463,15 @@ pub enum Refusal {
     AlreadyInTeam,
     #[error("this is the default plan; choose another one or none in the settings first")]
     PlanIsDefault,
+    /// With rule 4.
+    #[error("staff must approve bookings here, so time that has started cannot be booked or added")]
+    ApprovalRequired,
+    #[error("the booking is not approved yet")]
+    ApprovalPending,
+    #[error("the booking does not await a decision")]
+    NotPending,
+    #[error("the room holds {capacity} people, the organiser included")]
+    OverCapacity { capacity: u16 },
 }
 
 impl Refusal {
@@ -520,6 +532,10 @@ impl Refusal {
             Refusal::PlanNameTaken => "plan_name_taken",
             Refusal::PlanInUse { .. } | Refusal::PlanIsDefault => "plan_in_use",
             Refusal::TeamsOnly => "teams_only",
+            Refusal::ApprovalRequired => "approval_required",
+            Refusal::ApprovalPending => "approval_pending",
+            Refusal::NotPending => "not_pending",
+            Refusal::OverCapacity { .. } => "over_capacity",
             Refusal::TeamNameTaken => "team_name_taken",
             Refusal::TeamInUse { .. } => "team_in_use",
             Refusal::AlreadyInTeam => "already_in_team",
@@ -590,6 +606,9 @@ pub enum Kind {
     Provider,
     Team,
     Pass,
+    Attendee,
+    Visitor,
+    Device,
 }
 
 impl std::fmt::Display for Kind {
@@ -598,6 +617,9 @@ impl std::fmt::Display for Kind {
             Kind::User => "user",
             Kind::Team => "team",
             Kind::Pass => "pass",
+            Kind::Attendee => "attendee",
+            Kind::Visitor => "visitor",
+            Kind::Device => "device",
             Kind::MembershipPlan => "membership plan",
             Kind::Provider => "identity provider",
             Kind::Session => "session",

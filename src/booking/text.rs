@@ -191,6 +191,12 @@ text!(
     is_no_slug
 );
 text!(
+    /// The name of a question in the API (`number_plate`): ASCII letters, digits, hyphens and underscores.
+    QuestionKey,
+    40,
+    |text| text.bytes().all(|it| it.is_ascii_alphanumeric() || b"-_".contains(&it)).then(|| text.to_owned())
+);
+text!(
     /// The name of an IANA time zone (`Europe/Moscow`). Only its form is checked: whether the
     /// zone exists is known to the proposer, which holds the time-zone data.
     TimeZoneName,

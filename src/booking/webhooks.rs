@@ -38,7 +38,7 @@ pub const MAX_REDELIVERIES: usize = 16;
 pub const MAX_URL_BYTES: usize = 512;
 
 /// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are stored.
-const KINDS: [&str; 24] = [
+const KINDS: [&str; 29] = [
     "booked",
     "moved",
     "cancelled",
@@ -63,6 +63,11 @@ const KINDS: [&str; 24] = [
     "team_set",
     "pass_given",
     "pass_removed",
+    "approval_requested",
+    "approved",
+    "declined",
+    "attendee_arrived",
+    "visitor_arrived",
 ];
 
 /// A non-empty set of event kinds that a webhook can subscribe to.
@@ -70,12 +75,12 @@ const KINDS: [&str; 24] = [
 #[serde(try_from = "u32")]
 pub struct Kinds(u32);
 
-/// How many of [`KINDS`] are about a space. The others are about memberships, and came with them.
-const OF_SPACES: usize = 19;
+/// How many of [`KINDS`] the formats before 8 have.
+const OF_FIRST_RELEASE: usize = 19;
 
 impl Serialize for Kinds {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.0 >> OF_SPACES != 0 {
+        if self.0 >> OF_FIRST_RELEASE != 0 {
             format::require(format::since::ALLOWANCES);
         }
         self.0.serialize(serializer)
@@ -125,7 +130,7 @@ impl TryFrom<u32> for Kinds {
         let known = if format::has(format::since::ALLOWANCES) {
             KINDS.len()
         } else {
-            OF_SPACES
+            OF_FIRST_RELEASE
         };
         if bits == 0 || bits >= 1 << known {
             return Err(KindsError);

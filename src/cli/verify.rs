@@ -166,6 +166,7 @@ mod tests {
             rules: mesto_booking::spaces::layout::Rules::default(),
             open: true,
             visibility: mesto_booking::format::Added(None),
+            questions: Default::default(),
         }
     }
 

@@ -6,7 +6,10 @@ use crate::{
     bookings::{
         booking::Booking,
         info::{BookingInfo, NewInfo},
-        judge::{Candidate, Rule, check_coherent, guests::may_host},
+        judge::{
+            Candidate, Rule, check_coherent,
+            guests::{check_capacity, may_host},
+        },
     },
     command::{MoveTo, Placement},
     format::Added,
@@ -15,6 +18,7 @@ use crate::{
     keys,
     ledger::EventKind,
     mail::Topic,
+    meetings::{attendee::check_people, question::check_answers},
     reply::{Outcome, Refusal},
     text::{Notice, Title},
 };
@@ -28,7 +32,12 @@ impl Entry<'_> {
         for_user: Option<UserId>,
         desk: DeskId,
         placement: &Placement,
-        NewInfo { title, guest }: NewInfo,
+        NewInfo {
+            title,
+            guest,
+            answers,
+            attendees,
+        }: NewInfo,
     ) -> Result<Outcome, Refusal> {
         check_coherent(placement)?;
         let is_guest = guest.is_some();
@@ -56,6 +65,10 @@ impl Entry<'_> {
             .case(candidate)?
             .hosted_by(is_guest.then_some(user))
             .decide(Rule::ALL)?;
+        let attendees = attendees.0.unwrap_or_default();
+        check_answers(answers.0.as_deref())?;
+        check_people(&attendees)?;
+        check_capacity(self.store, desk, attendees.len())?;
         let links = Links {
             is_guest,
             has_info: true,
@@ -66,10 +79,12 @@ impl Entry<'_> {
         let info = BookingInfo {
             title,
             guest: guest.map(|guest| self.admit_guest(&booking, guest)),
-            reason: None,
+            answers,
+            ..BookingInfo::default()
         };
         keys::booking_info::put(self.store, &booking, &info);
         self.email_guest(&booking, Topic::Booked);
+        self.invite(&booking, attendees);
         // A guest who is given a desk from now on has walked in.
         let has_begun = booking.interval.starts() <= self.now();
         if is_guest && has_begun && booking.checked_in_at.is_none() {
@@ -119,19 +134,27 @@ impl Entry<'_> {
             .is_some();
         self.cancel_booking(id, expected_version)?;
         let mut booking = self.stored_booking(id);
-        if !was_cancelled && self.keeps_info(&booking) {
-            let mut info = keys::booking_info::get(self.store, &booking);
-            info.reason = Some(reason);
-            booking.info = Added(Some(()));
-            keys::booking_info::put(self.store, &booking, &info);
-            keys::BOOKING.save(self.store, &booking);
+        if !was_cancelled {
+            self.give_reason(&mut booking, reason);
         }
         Ok(Outcome::Booking(booking))
+    }
+
+    /// Stores why a booking has just been cancelled.
+    pub(super) fn give_reason(&mut self, booking: &mut Booking, reason: Notice) {
+        if self.keeps_info(booking) {
+            let mut info = keys::booking_info::get(self.store, booking);
+            info.reason = Some(reason);
+            booking.info = Added(Some(()));
+            keys::booking_info::put(self.store, booking, &info);
+            keys::BOOKING.save(self.store, booking);
+        }
     }
 
     /// Gives the part of a booking that stays at its old desk the same title and guest.
     pub(super) fn copy_booking_info(&mut self, from: &Booking, to: &Booking) {
         let mut info = keys::booking_info::get(self.store, from);
+        info.request_token = Added(None);
         if let Some(guest) = &mut info.guest {
             guest.timer_due = self.now().plus_ms(DAY_MS);
             self.arm(super::guests::erasure_timer(to, guest.timer_due));
@@ -142,7 +165,7 @@ impl Entry<'_> {
     }
 
     /// Whether a booking may get a text: its user's account is not erased, and neither is its guest.
-    fn keeps_info(&self, booking: &Booking) -> bool {
+    pub(super) fn keeps_info(&self, booking: &Booking) -> bool {
         let user = keys::USER.get(self.store, booking.user);
         let has_guest = || keys::booking_info::get(self.store, booking).guest.is_some();
         let has_owner = user.is_some_and(|user| user.email.is_some()) || booking.has_no_host();
@@ -159,9 +182,14 @@ impl Entry<'_> {
         ids.len() > MAX_ERASED
     }
 
+    /// Attendees stay until their own timer, so that those of an erased organiser are still told of the cancellation.
     pub(super) fn erase_booking_info(&mut self, booking: &Booking) {
-        if let Some(guest) = keys::booking_info::get(self.store, booking).guest {
+        let info = keys::booking_info::get(self.store, booking);
+        if let Some(guest) = info.guest {
             self.disarm(super::guests::erasure_timer(booking, guest.timer_due));
+        }
+        if let Some(token) = info.request_token.0 {
+            keys::BOOKING_BY_REQUEST.delete(self.store, token);
         }
         keys::booking_info::put(self.store, booking, &BookingInfo::default());
     }

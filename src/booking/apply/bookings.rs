@@ -18,6 +18,7 @@ use crate::{
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
     ledger::EventKind,
     mail::Topic,
+    meetings::approval::Approval,
     memberships::settlement::Cause,
     reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Outcome, Refusal},
 };
@@ -94,6 +95,7 @@ impl Entry<'_> {
             slots,
             check_in,
             is_charged,
+            needs_approval,
         } = place;
         let booking = Booking {
             id: BookingId::assigned(self.stamp.index, self.ordinal()),
@@ -119,8 +121,10 @@ impl Entry<'_> {
             guest: Added(links.is_guest.then_some(())),
             info: Added(links.has_info.then_some(())),
             accepted: Added(None),
+            approval: Added((*needs_approval && !links.is_imported).then_some(Approval::Pending)),
         };
         self.insert_booking(&booking);
+        self.note_request(&booking);
         if links.is_imported {
             self.mark_unsettled(&booking, Cause::Other);
         } else if *is_charged {
@@ -146,6 +150,7 @@ impl Entry<'_> {
         self.add_to_user(booking);
         self.await_check_in(booking);
         self.schedule_reminder(booking);
+        self.await_decision(booking);
     }
 
     /// Frees the desk. Every booking that loses its desk goes through here.
@@ -154,6 +159,7 @@ impl Entry<'_> {
         self.remove_from_user(booking);
         self.stop_awaiting_check_in(booking);
         self.cancel_reminder(booking);
+        self.stop_awaiting_decision(booking);
         let freed = (booking.space, booking.desk, booking.interval);
         self.promotion.freed.push(freed);
         let given_up = (booking.user, booking.space, booking.interval);
@@ -229,6 +235,7 @@ impl Entry<'_> {
             desk,
             slots,
             check_in,
+            needs_approval,
             ..
         } = case.decide(Rule::ALL)?;
         let mut new = Booking {
@@ -247,6 +254,12 @@ impl Entry<'_> {
         };
         if format::judges_changes_on_what_they_add(self.stamp.format) {
             self.carry_over(&old, &mut new);
+        }
+        if needs_approval {
+            self.request_again(&mut new, check_in);
+        } else if !authority.manages(old.space) && !only_shrinks(&old, to) {
+            // It has left the desks that need approval.
+            new.approval = Added(None);
         }
         if old.is_running(self.now()) {
             return Ok(Outcome::Booking(self.change_running(&old, new)));
@@ -349,8 +362,16 @@ impl Entry<'_> {
     }
 
     /// Cancels a booking that isn't cancelled yet.
-    pub(super) fn cancel(&mut self, mut booking: Booking) -> Booking {
+    pub(super) fn cancel(&mut self, booking: Booking) -> Booking {
+        self.cancel_as(booking, Approval::Withdrawn)
+    }
+
+    /// As [`Self::cancel`]. A pending booking ends with this approval.
+    pub(super) fn cancel_as(&mut self, mut booking: Booking, ending: Approval) -> Booking {
         self.vacate(&booking);
+        if booking.is_pending() {
+            booking.approval = Added(Some(ending));
+        }
         let hold = booking.hold.take();
         booking.cancelled_at = Some(self.now());
         self.save_booking(&mut booking);

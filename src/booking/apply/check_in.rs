@@ -41,6 +41,9 @@ impl Entry<'_> {
         if booking.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }
+        if booking.is_pending() {
+            return Err(Refusal::ApprovalPending);
+        }
         if booking.checked_in_at.is_some() {
             return Ok(Outcome::Booking(booking));
         }
@@ -60,7 +63,8 @@ impl Entry<'_> {
     pub(super) fn record_arrival(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
-        if booking.cancelled_at.is_some() || booking.checked_in_at.is_some() {
+        if booking.cancelled_at.is_some() || booking.checked_in_at.is_some() || booking.is_pending()
+        {
             return self.check_in_to(booking);
         }
         let opens_at = booking.interval.starts().minus_ms(DAY_MS);

@@ -14,14 +14,16 @@ use crate::{
     bookings::{
         booking::Booking,
         group_and_series::{Conflict, Group, MAX_OCCURRENCES, MAX_SEATS, Seat, Series},
+        info::BookingInfo,
         judge::{Candidate, Case, Place, Rule, check_coherent},
         recurrence::Recurrence,
     },
     command::Placement,
-    format,
+    format::{self, Added},
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
+    meetings::question::{Answer, check_answers},
     memberships::{
         month::Booked,
         settlement::{Cause, settle},
@@ -141,7 +143,7 @@ impl Entry<'_> {
         for_user: Option<UserId>,
         desk: DeskId,
         rule: Recurrence,
-        occurrences: &[Placement],
+        (occurrences, answers): (&[Placement], Option<Vec<Answer>>),
     ) -> Result<Outcome, Refusal> {
         let user = account_to_seat(self.store, self.actor, for_user, desk)?.id;
         let first = occurrences
@@ -158,13 +160,24 @@ impl Entry<'_> {
             is_discreet: false,
         });
         let parts: Vec<Part<'_>> = parts.collect();
+        check_answers(answers.as_deref())?;
         let passed = self.judge_parts(space, &parts)?;
         let id = SeriesId::assigned(self.stamp.index, self.ordinal());
         let links = Links {
             series: Some(id),
+            has_info: answers.is_some(),
             ..Links::default()
         };
         let bookings = self.book_parts(&passed, links);
+        if answers.is_some() {
+            let info = BookingInfo {
+                answers: Added(answers),
+                ..BookingInfo::default()
+            };
+            for booking in &bookings {
+                keys::booking_info::put(self.store, booking, &info);
+            }
+        }
         let series = Series {
             id,
             space,

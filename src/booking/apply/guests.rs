@@ -36,7 +36,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Records that the booking's guest should get an email, if there is a guest who gets emails.
+    /// Records that the booking's guest should get an email, if there is a guest who gets emails, and likewise its attendees.
     pub(super) fn email_guest(&mut self, booking: &Booking, topic: Topic) {
         let guest = keys::booking_info::get(self.store, booking).guest;
         if guest.is_some_and(|guest| guest.emailed)
@@ -48,6 +48,7 @@ impl Entry<'_> {
             };
             self.record(booking.space, kind);
         }
+        self.email_attendees(booking, topic);
     }
 
     /// Whether a guest who has had an email may be emailed about a change. The result is stored, so that the host can see it.
@@ -65,7 +66,11 @@ impl Entry<'_> {
     }
 
     /// Whether the caller may cause one more email to a guest; if so, it is counted. Staff have no limit.
-    fn count_guest_email(&mut self, booking: &Booking, needs_verified_host: bool) -> bool {
+    pub(super) fn count_guest_email(
+        &mut self,
+        booking: &Booking,
+        needs_verified_host: bool,
+    ) -> bool {
         if self.require_staff_of(booking.space).is_ok() {
             return true;
         }
@@ -136,7 +141,7 @@ impl Entry<'_> {
 }
 
 /// When the guest's data stops being needed.
-fn over_at(booking: &Booking) -> Instant {
+pub(super) fn over_at(booking: &Booking) -> Instant {
     booking.cancelled_at.unwrap_or(booking.interval.ends())
 }
 

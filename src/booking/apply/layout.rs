@@ -11,7 +11,7 @@ use crate::{
     query,
     reply::{Invalid, Kind, Outcome, Refusal},
     spaces::layout::{
-        Desk, DeskDraft, Hall, HallDraft, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Space,
+        Desk, DeskDraft, Hall, HallDraft, MAX_DESKS_PER_HALL, MAX_HALLS_PER_SPACE, Rules, Space,
         SpaceDetails, Zone, ZoneDraft, ZoneRules,
     },
     text::Label,
@@ -44,6 +44,7 @@ impl Entry<'_> {
         if owner.is_some_and(|owner| Some(owner) != id) {
             return Err(Refusal::SlugTaken);
         }
+        self.prepare_for_requests(details.rules);
         match old {
             None => self.make_space(details),
             Some(old) => Ok(self.change_space(old, details)),
@@ -210,6 +211,7 @@ impl Entry<'_> {
         {
             let id = id.unwrap_or_else(|| ZoneId::assigned(self.stamp.index, self.ordinal()));
             changed |= keys::zone_rules::set(self.store, space, id, &rules);
+            self.prepare_for_requests(rules.limits(Rules::default()));
             zones.push(Zone { id, name, kind });
         }
         let is_gone = |old: &&Zone| zones.iter().all(|zone| zone.id != old.id);

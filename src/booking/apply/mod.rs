@@ -35,6 +35,7 @@ mod imports;
 mod layout;
 mod ledger;
 mod mail;
+mod meetings;
 mod memberships;
 mod reminders;
 mod removal;
@@ -53,7 +54,7 @@ use crate::{
     authorization::{self, Authority},
     codec,
     command::{Actor, Command, Envelope},
-    ids::{SpaceId, UserId},
+    ids::{BookingId, SpaceId, UserId},
     instant::Instant,
     keys,
     ledger::Head,
@@ -118,6 +119,8 @@ struct Entry<'a> {
     proposed_month: Option<Month>,
     /// The months of members whose charges are out of date, in the order in which they are to be settled.
     unsettled: Vec<((UserId, Month), Cause)>,
+    /// The bookings that have become pending, and that staff are still to be told of.
+    requests: Vec<BookingId>,
 }
 
 impl<'a> Entry<'a> {
@@ -132,6 +135,7 @@ impl<'a> Entry<'a> {
             promotion: Promotion::default(),
             proposed_month: None,
             unsettled: Vec::new(),
+            requests: Vec::new(),
         }
     }
 
@@ -169,6 +173,7 @@ impl<'a> Entry<'a> {
         };
         self.settle_marked();
         self.promote_waitlist();
+        self.announce_requests();
         // A refusal carries no secrets.
         let draw = draw.filter(|_| result.is_ok());
         let is_transient = result.as_ref().is_err_and(Refusal::is_transient);
@@ -416,7 +421,9 @@ impl<'a> Entry<'a> {
                 desk,
                 rule,
                 occurrences,
-            } => self.create_series(for_user, desk, rule, &occurrences),
+                answers,
+            } => self.create_series(for_user, desk, rule, (&occurrences, answers.0)),
+            Command::Meeting { command, .. } => self.decide_meeting(command),
             Command::CancelSeries {
                 series,
                 from,

@@ -79,7 +79,8 @@ impl Entry<'_> {
         let is_theirs = booking.cancelled_at.is_none()
             && booking.released_at.is_none()
             && booking.checked_in_at.is_none()
-            && booking.hold.is_none();
+            && booking.hold.is_none()
+            && !booking.is_pending();
         let done = Timer {
             due: booking.interval.starts(),
             kind: TimerKind::Reminded,

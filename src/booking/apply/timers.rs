@@ -49,6 +49,7 @@ impl Entry<'_> {
             self.settle_marked();
         }
         self.promote_waitlist();
+        self.announce_requests();
         self.actor = principal;
         let next = keys::timer::first(self.store).map(|timer| timer.due);
         self.head.next_due = next;
@@ -72,6 +73,10 @@ impl Entry<'_> {
             TimerKind::ImageExpires => self.expire_image(timer),
             TimerKind::SweepReplies => self.sweep_replies(),
             TimerKind::NextPlan => self.begin_next_plan(UserId::from_number(timer.id)),
+            TimerKind::RequestExpires => self.expire_request(timer),
+            TimerKind::IndexStaff => self.index_some_staff(timer),
+            TimerKind::AttendeesExpire => self.expire_attendees(timer),
+            TimerKind::VisitorExpires => self.expire_visitor(timer),
             TimerKind::TeamInvitationExpires => {
                 self.remove_team_invitation(TeamInvitationId::from_number(timer.id));
             }

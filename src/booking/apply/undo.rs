@@ -10,6 +10,7 @@ use crate::{
         judge::{Candidate, Rule, check_coherent, guests::may_host},
     },
     command::{Placement, UNDO_WITHIN_MS},
+    format::Added,
     ids::BookingId,
     keys,
     ledger::EventKind,
@@ -109,9 +110,12 @@ impl Entry<'_> {
             kind: place.desk.kind,
             local: placement.local,
             check_in: place.check_in,
+            approval: Added(self.restored_approval(&old, place.needs_approval)?),
             ..old
         };
+        booking.checked_in_at = booking.checked_in_at.filter(|_| !booking.is_pending());
         self.accept_seat(&mut booking);
+        self.note_request(&booking);
         if booking.info.0.is_some() {
             info.reason = None;
             // Admitted again, so that the email counts towards the host's limit.

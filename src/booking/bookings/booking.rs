@@ -4,6 +4,7 @@ use crate::{
     format::Added,
     ids::{BookingId, DeskId, GroupId, HallId, SeriesId, SpaceId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval},
+    meetings::approval::Approval,
     spaces::{calendar::LocalStart, layout::DeskKind},
 };
 use serde::{Deserialize, Serialize};
@@ -49,6 +50,8 @@ pub struct Booking {
     pub info: Added<7, ()>,
     /// Set once the user has moved, extended or restored their seat in a group, which they can then no longer decline.
     pub accepted: Added<8, ()>,
+    /// Set if it needs or needed the approval of staff.
+    pub approval: Added<8, Approval>,
 }
 
 /// An unconfirmed offer from the waitlist.
@@ -107,6 +110,12 @@ impl Booking {
     #[must_use]
     pub fn is_active(&self) -> bool {
         self.cancelled_at.is_none() && self.released_at.is_none()
+    }
+
+    /// Whether it awaits the approval of staff.
+    #[must_use]
+    pub fn is_pending(&self) -> bool {
+        self.approval.0.is_some_and(Approval::is_pending)
     }
 
     /// Whether it has its desk at this moment.

@@ -1,4 +1,4 @@
-//! The personal text of a booking: its title, its guest, and the reason for its cancellation.
+//! The personal text of a booking: its title, its guest, its answers, and the reason for its cancellation.
 //!
 //! It is stored apart from the [`Booking`](super::booking::Booking), so that no stored reply and no ledger record holds it, and
 //! deleting one value erases it.
@@ -6,6 +6,8 @@
 use crate::{
     format::Added,
     instant::Instant,
+    meetings::{attendee::Person, question::Answer},
+    secret::TokenHash,
     text::{DisplayName, Email, Notice, Title},
 };
 use serde::{Deserialize, Serialize};
@@ -21,14 +23,19 @@ pub struct BookingInfo {
     pub guest: Option<StoredGuest>,
     /// Why the booking was cancelled.
     pub reason: Option<Notice>,
+    pub answers: Added<8, Vec<Answer>>,
+    /// The token by which a person without an account manages their request.
+    pub request_token: Added<8, TokenHash>,
 }
 
-/// The title and the guest of a new booking.
+/// The details of a new booking.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NewInfo {
     pub title: Option<Title>,
     /// The booking's user is the guest's host.
     pub guest: Option<Guest>,
+    pub answers: Added<8, Vec<Answer>>,
+    pub attendees: Added<8, Vec<Person>>,
 }
 
 /// A visitor without an account.

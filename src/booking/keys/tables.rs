@@ -25,13 +25,14 @@ use crate::{
     },
     data_key::{ActiveDataKey, Wrappable},
     ids::{
-        ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId,
-        MembershipPlanId, PassId, ProviderId, SeriesId, SessionId, SpaceId, TeamId,
-        TeamInvitationId, UserId, WaitId, WebhookId, ZoneId,
+        ApiTokenId, BlockId, BookingId, DeskId, DeviceId, EmailId, GroupId, HallId, InviteId,
+        KeyId, MembershipPlanId, PassId, ProviderId, SeriesId, SessionId, SpaceId, TeamId,
+        TeamInvitationId, UserId, VisitorId, WaitId, WebhookId, ZoneId,
     },
-    instant::{Instant, Interval},
+    instant::{Instant, Interval, UtcDay},
     ledger::Head,
     mail::{FailedEmail, MailOutbox, Preferences},
+    meetings::{attendee::Attendee, device::Device, visitor::Visitor},
     memberships::{
         charges::{Day, Quantities},
         pass::Pass,
@@ -143,6 +144,27 @@ pub(crate) const WAIT_OF_USER: Table<(UserId, WaitId), bool> = Table::new(0x2e);
 pub(crate) const FEED: Table<UserId, Feed> = Table::new(0x61);
 pub(crate) const FEED_BY_TOKEN: Table<TokenHash, UserId> = Table::new(0x62);
 
+// Meetings.
+/// The bookings that await approval.
+pub(crate) const PENDING: Index<((), BookingId)> = Index::new(0xc0);
+/// Those of them that the public has asked for.
+pub(crate) const PUBLIC_PENDING: Index<(SpaceId, BookingId)> = Index::new(0xc1);
+pub(crate) const BOOKING_BY_REQUEST: Table<TokenHash, BookingId> = Table::new(0xc2);
+/// Every administrator and front desk, and some who were one. It is filled when approval is first switched on.
+pub(crate) const STAFF: Index<((), UserId)> = Index::new(0xc3);
+pub(crate) const IS_STAFF_INDEXED: Single<()> = Single::new(0xc4);
+/// How many of a user's requests staff were emailed about on the last UTC day with any. [`UserId::NOBODY`] is the public.
+pub(crate) const ANNOUNCED_REQUESTS: Table<UserId, (u32, u16)> = Table::new(0xc5);
+pub(crate) const ATTENDEE: Table<(BookingId, u16), Attendee> = Table::new(0xc6);
+/// The bookings that have an attendee with this account, in any state.
+pub(crate) const BOOKING_OF_ATTENDEE: Index<(UserId, BookingId)> = Index::new(0xc7);
+pub(crate) const VISITOR: Table<VisitorId, Visitor> = Table::new(0xc8);
+pub(crate) const VISITOR_OF_DAY: Index<((SpaceId, UtcDay), VisitorId)> = Index::new(0xc9);
+pub(crate) const VISITOR_OF_HOST: Index<(UserId, VisitorId)> = Index::new(0xca);
+pub(crate) const DEVICE: Table<DeviceId, Device> = Table::new(0xcb);
+/// By the hash of its token, and of its pairing code.
+pub(crate) const DEVICE_BY_SECRET: Table<TokenHash, DeviceId> = Table::new(0xcc);
+
 // The cluster.
 pub(crate) const SETTINGS: Single<Settings> = Single::new(0x0d);
 /// Written with the first signing key, and again only by a rotation, because the codes are printed and hang on desks.
@@ -177,7 +199,7 @@ macro_rules! numbers {
 
 numbers! {
     ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SeriesId,
-    SessionId, SpaceId, TeamId, TeamInvitationId, UserId, WaitId, WebhookId, ZoneId
+    SessionId, SpaceId, TeamId, TeamInvitationId, UserId, WaitId, WebhookId, ZoneId, DeviceId, VisitorId
 }
 
 macro_rules! parts {
@@ -200,6 +222,7 @@ parts! {
     LocalDate: |it| &it.days_since_epoch().to_be_bytes();
     Instant: |it| &it.as_ms().to_be_bytes();
     u16: |it| &it.to_be_bytes();
+    UtcDay: |it| &it.number().to_be_bytes();
     TokenHash: |it| it.expose();
     ImageId: |it| &it.0;
     Purpose: |it| &[it.number()];
@@ -236,6 +259,8 @@ keyed! {
     Group: |it| -> GroupId { it.id }
     Series: |it| -> SeriesId { it.id }
     Wait: |it| -> WaitId { it.id }
+    Visitor: |it| -> VisitorId { it.id }
+    Device: |it| -> DeviceId { it.id }
     FailedEmail: |it| -> EmailId { it.email }
     Webhook: |it| -> WebhookId { it.id }
 }

@@ -37,6 +37,14 @@ pub(crate) enum TimerKind {
     NextPlan = 40,
     /// Deletes an invitation to a team. The id is the invitation's.
     TeamInvitationExpires = 41,
+    /// Cancels a booking that is still pending at its start. The id is the booking's.
+    RequestExpires = 48,
+    /// Adds some users to the index of staff. The id is that of the last user who was looked at.
+    IndexStaff = 49,
+    /// Erases a booking's attendees if their time has come. The id is the booking's.
+    AttendeesExpire = 50,
+    /// Likewise for a visitor, whose id it has.
+    VisitorExpires = 51,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -105,6 +113,10 @@ fn read(key: &[u8]) -> Timer {
             32 => TimerKind::SweepReplies,
             40 => TimerKind::NextPlan,
             41 => TimerKind::TeamInvitationExpires,
+            48 => TimerKind::RequestExpires,
+            49 => TimerKind::IndexStaff,
+            50 => TimerKind::AttendeesExpire,
+            51 => TimerKind::VisitorExpires,
             other => panic!("the state holds a timer of unknown kind {other}"),
         },
         id: super::number_at(key, 10),

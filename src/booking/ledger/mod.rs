@@ -14,7 +14,7 @@ use crate::{
     bookings::waitlist::Wanted,
     codec,
     command::Actor,
-    ids::{BlockId, BookingId, DeskId, HallId, SpaceId, UserId, WaitId},
+    ids::{BlockId, BookingId, DeskId, DeviceId, HallId, SpaceId, UserId, VisitorId, WaitId},
     instant::{Instant, Interval},
     mail::Topic,
     named::named,
@@ -284,6 +284,58 @@ pub enum EventKind {
     CheckInUndone {
         booking: BookingId,
     },
+    /// A booking has become pending. Its own event comes earlier in the same entry.
+    ApprovalRequested {
+        booking: BookingId,
+    },
+    Approved {
+        booking: BookingId,
+    },
+    /// Staff declined a booking, or nobody decided in time. The cancellation's event comes just after.
+    Declined {
+        booking: BookingId,
+    },
+    /// One of the staff is to be emailed about a pending booking.
+    StaffEmailDue {
+        booking: BookingId,
+        user: UserId,
+    },
+    /// A booking's answers or attendees were changed, or an attendee declined.
+    DetailsChanged {
+        booking: BookingId,
+    },
+    AttendeeEmailDue {
+        booking: BookingId,
+        number: u16,
+        topic: Topic,
+    },
+    AttendeeArrived {
+        booking: BookingId,
+        number: u16,
+    },
+    VisitorExpected {
+        visitor: VisitorId,
+    },
+    VisitorArrived {
+        visitor: VisitorId,
+    },
+    VisitorRemoved {
+        visitor: VisitorId,
+    },
+    /// A device was made or changed, or a code was issued for it.
+    DeviceSaved {
+        device: DeviceId,
+    },
+    DevicePaired {
+        device: DeviceId,
+    },
+    DeviceDeleted {
+        device: DeviceId,
+    },
+    /// The next events of this entry were caused at a device.
+    DeviceUsed {
+        device: DeviceId,
+    },
 }
 
 named! { EventKind:
@@ -314,6 +366,20 @@ named! { EventKind:
     EventKind::GuestEmailDue { .. } => "guest_email_due",
     EventKind::TitleChanged { .. } => "title_changed",
     EventKind::CheckInUndone { .. } => "check_in_undone",
+    EventKind::ApprovalRequested { .. } => "approval_requested",
+    EventKind::Approved { .. } => "approved",
+    EventKind::Declined { .. } => "declined",
+    EventKind::StaffEmailDue { .. } => "staff_email_due",
+    EventKind::DetailsChanged { .. } => "details_changed",
+    EventKind::AttendeeEmailDue { .. } => "attendee_email_due",
+    EventKind::AttendeeArrived { .. } => "attendee_arrived",
+    EventKind::VisitorExpected { .. } => "visitor_expected",
+    EventKind::VisitorArrived { .. } => "visitor_arrived",
+    EventKind::VisitorRemoved { .. } => "visitor_removed",
+    EventKind::DeviceSaved { .. } => "device_saved",
+    EventKind::DevicePaired { .. } => "device_paired",
+    EventKind::DeviceDeleted { .. } => "device_deleted",
+    EventKind::DeviceUsed { .. } => "device_used",
     ;
     EventKind::Identity(what) => what.name(),
     EventKind::Webhook(it) => it.what.name(),
@@ -340,6 +406,17 @@ impl EventKind {
             EventKind::ReminderDue { .. }
                 | EventKind::GuestEmailDue { .. }
                 | EventKind::TitleChanged { .. }
+                | EventKind::StaffEmailDue { .. }
+                | EventKind::DetailsChanged { .. }
+                | EventKind::AttendeeEmailDue { .. }
+                | EventKind::AttendeeArrived { .. }
+                | EventKind::VisitorExpected { .. }
+                | EventKind::VisitorArrived { .. }
+                | EventKind::VisitorRemoved { .. }
+                | EventKind::DeviceSaved { .. }
+                | EventKind::DevicePaired { .. }
+                | EventKind::DeviceDeleted { .. }
+                | EventKind::DeviceUsed { .. }
         )
     }
 
@@ -375,6 +452,20 @@ impl EventKind {
             | EventKind::GuestEmailDue { .. }
             | EventKind::TitleChanged { .. }
             | EventKind::CheckInUndone { .. }
+            | EventKind::ApprovalRequested { .. }
+            | EventKind::Approved { .. }
+            | EventKind::Declined { .. }
+            | EventKind::StaffEmailDue { .. }
+            | EventKind::DetailsChanged { .. }
+            | EventKind::AttendeeEmailDue { .. }
+            | EventKind::AttendeeArrived { .. }
+            | EventKind::VisitorExpected { .. }
+            | EventKind::VisitorArrived { .. }
+            | EventKind::VisitorRemoved { .. }
+            | EventKind::DeviceSaved { .. }
+            | EventKind::DevicePaired { .. }
+            | EventKind::DeviceDeleted { .. }
+            | EventKind::DeviceUsed { .. }
             | EventKind::ReminderDue { .. } => None,
         }
     }
@@ -395,6 +486,13 @@ impl EventKind {
             | EventKind::GuestEmailDue { booking, .. }
             | EventKind::TitleChanged { booking }
             | EventKind::CheckInUndone { booking }
+            | EventKind::ApprovalRequested { booking }
+            | EventKind::Approved { booking }
+            | EventKind::Declined { booking }
+            | EventKind::StaffEmailDue { booking, .. }
+            | EventKind::DetailsChanged { booking }
+            | EventKind::AttendeeEmailDue { booking, .. }
+            | EventKind::AttendeeArrived { booking, .. }
             | EventKind::ReminderDue { booking, .. } => Some(*booking),
             EventKind::WaitJoined { .. }
             | EventKind::WaitLeft { .. }
@@ -410,6 +508,13 @@ impl EventKind {
             | EventKind::Unblocked { .. }
             | EventKind::FeedOpened { .. }
             | EventKind::FeedClosed { .. }
+            | EventKind::VisitorExpected { .. }
+            | EventKind::VisitorArrived { .. }
+            | EventKind::VisitorRemoved { .. }
+            | EventKind::DeviceSaved { .. }
+            | EventKind::DevicePaired { .. }
+            | EventKind::DeviceDeleted { .. }
+            | EventKind::DeviceUsed { .. }
             | EventKind::Identity(_)
             | EventKind::Webhook(_) => None,
         }

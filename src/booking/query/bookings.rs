@@ -1,6 +1,10 @@
 //! Queries of bookings, groups and series.
 
 use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, Stay, desk};
+use crate::meetings::{
+    attendee::{Attendance, Attendee},
+    question::Answer,
+};
 use crate::{
     bookings::{
         booking::{Booking, BookingStatus},
@@ -29,6 +33,9 @@ pub struct BookingDetails {
     pub title: Option<Title>,
     /// `None` also where the guest's data has been erased.
     pub guest: Option<StoredGuest>,
+    pub answers: Vec<Answer>,
+    /// Those who are invited or have declined.
+    pub attendees: Vec<Attendee>,
 }
 
 /// Returns a user's stays within a span of time, in order of start. Stays of different kinds may overlap.
@@ -99,7 +106,11 @@ pub fn known_booking_details(store: &dyn Store, booking: Booking) -> Option<Book
         booking.cancelled_at?;
         keys::notice::get(store, booking.index, booking.id)
     };
+    let mut attendees = super::attendees(store, &booking);
+    attendees.retain(|it| it.state != Attendance::Removed);
     Some(BookingDetails {
+        answers: info.answers.0.unwrap_or_default(),
+        attendees,
         notice: info.reason.or_else(of_bulk_cancel),
         title: info.title,
         guest: info.guest,

@@ -10,6 +10,7 @@ use crate::{
     ids::{BookingId, DeskId, HallId, SpaceId, UserId},
     instant::{Instant, Interval},
     keys::{self, desk_sheet::Taken},
+    meetings::approval::Approval,
     store::Store,
     text::Email,
 };
@@ -28,6 +29,8 @@ pub struct BookingFilter {
     /// An anonymous booking is no user's, so [`UserId::NOBODY`] matches nothing.
     pub user: Option<UserId>,
     pub status: Option<BookingStatus>,
+    /// Any approval with the same [name](Approval::name).
+    pub approval: Option<Approval>,
     /// Ending after this.
     pub from: Option<Instant>,
     /// Starting before this.
@@ -45,6 +48,9 @@ impl BookingFilter {
             && self
                 .status
                 .is_none_or(|status| booking.status(now) == status)
+            && self
+                .approval
+                .is_none_or(|it| booking.approval.0.and_then(Approval::name) == it.name())
             && self.from.is_none_or(|from| booking.interval.ends() > from)
             && self.to.is_none_or(|to| booking.interval.starts() < to)
     }
@@ -63,14 +69,17 @@ pub fn bookings_newest(
     let mut items: Vec<Booking> = Vec::new();
     let mut cursor = before;
     for _ in 0..MAX_EXAMINED / CHUNK {
+        let read = |ids: Vec<BookingId>| {
+            ids.into_iter()
+                .filter_map(|id| booking(store, id))
+                .collect()
+        };
         let chunk = match filter.user {
-            None => keys::BOOKING.newest(store, cursor, CHUNK),
-            Some(user) => {
-                let ids = keys::BOOKING_OF_USER.newest_of(store, user, cursor, CHUNK);
-                ids.into_iter()
-                    .filter_map(|id| booking(store, id))
-                    .collect()
+            _ if filter.approval.is_some_and(Approval::is_pending) => {
+                read(keys::PENDING.newest_of(store, (), cursor, CHUNK))
             }
+            None => keys::BOOKING.newest(store, cursor, CHUNK),
+            Some(user) => read(keys::BOOKING_OF_USER.newest_of(store, user, cursor, CHUNK)),
         };
         let is_last = chunk.len() < CHUNK;
         for booking in chunk {

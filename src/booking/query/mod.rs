@@ -10,6 +10,7 @@ mod events;
 mod feeds;
 mod listing;
 mod mail;
+pub(crate) mod meetings;
 mod memberships;
 mod people;
 mod public;
@@ -41,6 +42,11 @@ pub use listing::{
     users_filtered,
 };
 pub use mail::{failed_email, failed_emails, mail_outbox, preferences};
+pub use meetings::{
+    EntryRights, attended_by, attendee, attendees, booking_of_request, check_request, device,
+    device_by_token, devices, entry, is_blocked, is_kept_for_teams, is_open_to_requests, visitor,
+    visitors_of, visitors_within,
+};
 pub use memberships::{
     booked_in_month_ms, desks_of_owner, had_membership, has_charges, invitations_of_team,
     members_of_team, membership_plan, membership_plans, pass, passes, plan_in_month, plan_of_user,

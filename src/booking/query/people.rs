@@ -46,7 +46,7 @@ pub fn people(
 fn presence(store: &dyn Store, desk: DeskId, taken: &Taken) -> Option<Presence> {
     let booking = keys::BOOKING
         .get(store, taken.booking)
-        .filter(|it| it.hold.is_none())?;
+        .filter(|it| it.hold.is_none() && !it.is_pending())?;
     let user = keys::USER.get(store, booking.occupant())?;
     let is_shown = user.is_active() && user.privacy().show_on_plan;
     Some(Presence {

@@ -15,6 +15,7 @@ use super::{
     removal::Archived,
     rules::check_closures,
 };
+use crate::meetings::question::{Question, check_questions};
 use crate::text::{Label, Name, Slug, TimeZoneName};
 use crate::{
     branding::image::ImageId,
@@ -81,6 +82,8 @@ pub struct SpaceDetails {
     pub open: bool,
     /// `None` is public; see [`Visibility::stored`].
     pub visibility: Added<7, Visibility>,
+    /// The questions that a booking answers; `None` if there are none. They are a rule, but [`Rules`] is `Copy`.
+    pub questions: Added<8, Vec<Question>>,
 }
 
 /// The visibility of a space.
@@ -124,18 +127,27 @@ impl Space {
             if let Some(closures) = &zone.closures {
                 details.closures.clone_from(closures);
             }
+            if let Some(questions) = zone.own_questions() {
+                details.questions = Added(Some(questions.clone()));
+            }
         }
         self
     }
 }
 
 impl SpaceDetails {
+    #[must_use]
+    pub fn questions(&self) -> &[Question] {
+        self.questions.0.as_deref().unwrap_or_default()
+    }
+
     pub fn validate(&self) -> Result<(), Invalid> {
         check(
             (MIN_SLOT_MINUTES..=MAX_SLOT_MINUTES).contains(&self.slot_minutes),
             Invalid::SlotMinutes,
         )?;
         check_closures(&self.closures)?;
+        check_questions(self.questions(), self)?;
         self.rules.validate()
     }
 }

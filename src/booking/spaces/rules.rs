@@ -7,6 +7,7 @@ use super::{
 use crate::{
     format::Added,
     instant::{Interval, MINUTE_MS},
+    meetings::question::{Question, check_questions},
     reply::Invalid,
 };
 use serde::{Deserialize, Serialize};
@@ -58,6 +59,10 @@ pub struct Rules {
     pub book_running_slot: Added<7, bool>,
     /// Set if a booking that is released as a no-show still counts against allowances.
     pub charge_no_shows: Added<8, ()>,
+    /// Set if staff must approve the bookings of members.
+    pub approval: Added<8, ()>,
+    /// Set if people without an account may ask for the rooms.
+    pub public_requests: Added<8, ()>,
 }
 
 /// The check-in window. A user who does not check in in time loses the desk.
@@ -99,15 +104,19 @@ impl Default for Rules {
             check_in: None,
             book_running_slot: Added(None),
             charge_no_shows: Added(None),
+            approval: Added(None),
+            public_requests: Added(None),
         }
     }
 }
 
 impl Rules {
-    /// Whether members may book the slot that is running. No notice can be given for it, so a minimum notice forbids it.
+    /// Whether members may book the slot that is running. No notice can be given for it, so a minimum notice forbids it, and so does approval.
     #[must_use]
     pub fn offers_running_slot(&self) -> bool {
-        self.book_running_slot.0 == Some(true) && self.minimum_notice_minutes == 0
+        self.book_running_slot.0 == Some(true)
+            && self.minimum_notice_minutes == 0
+            && self.approval.0.is_none()
     }
 
     pub fn validate(&self) -> Result<(), Invalid> {
@@ -180,12 +189,22 @@ pub struct ZoneRules {
     pub opening_hours: Option<OpeningHours>,
     /// Dates on which the zone doesn't open: these, not the space's.
     pub closures: Option<Vec<Closure>>,
+    /// See [`Rules::approval`]; `Some(None)` and `None` as for the slot length, also in the next two.
+    pub approval: Added<8, Option<bool>>,
+    pub public_requests: Added<8, Option<bool>>,
+    /// These questions, not the space's.
+    pub questions: Added<8, Option<Vec<Question>>>,
 }
 
 impl ZoneRules {
     /// The limits in the zone, given those of the space.
     #[must_use]
     pub fn limits(&self, space: Rules) -> Rules {
+        let switch = |own: Added<8, Option<bool>>, usual| {
+            own.0
+                .flatten()
+                .map_or(usual, |is_on| Added(is_on.then_some(())))
+        };
         Rules {
             minimum_notice_minutes: self
                 .minimum_notice_minutes
@@ -205,6 +224,8 @@ impl ZoneRules {
             check_in: self.check_in.unwrap_or(space.check_in),
             book_running_slot: Added(self.own_running_slot().or(space.book_running_slot.0)),
             charge_no_shows: space.charge_no_shows,
+            approval: switch(self.approval, space.approval),
+            public_requests: switch(self.public_requests, space.public_requests),
         }
     }
 
@@ -220,15 +241,30 @@ impl ZoneRules {
         self.book_running_slot.0.flatten()
     }
 
-    /// The rules to store when a request replaces `old` with these. The slot length and `book_running_slot` stay if the request does
-    /// not name them, because clients of the first release do not know them.
     #[must_use]
-    pub fn over(mut self, old: Option<&ZoneRules>) -> ZoneRules {
-        let kept = || old.and_then(ZoneRules::own_slot_minutes);
-        self.slot_minutes = Added(self.slot_minutes.0.unwrap_or_else(kept).map(Some));
-        let kept = || old.and_then(ZoneRules::own_running_slot);
-        self.book_running_slot = Added(self.book_running_slot.0.unwrap_or_else(kept).map(Some));
-        self
+    pub fn own_questions(&self) -> Option<&Vec<Question>> {
+        self.questions.0.as_ref()?.as_ref()
+    }
+
+    /// The rules to store when a request replaces `old` with these. Those that came after the first release stay if the request does not
+    /// name them, because its clients do not know them.
+    #[must_use]
+    pub fn over(self, old: Option<&ZoneRules>) -> ZoneRules {
+        fn kept<const FORMAT: u32, T>(
+            new: Added<FORMAT, Option<T>>,
+            old: Added<FORMAT, Option<T>>,
+        ) -> Added<FORMAT, Option<T>> {
+            Added(new.0.or(old.0).filter(Option::is_some))
+        }
+        let old = old.cloned().unwrap_or_default();
+        ZoneRules {
+            slot_minutes: kept(self.slot_minutes, old.slot_minutes),
+            book_running_slot: kept(self.book_running_slot, old.book_running_slot),
+            approval: kept(self.approval, old.approval),
+            public_requests: kept(self.public_requests, old.public_requests),
+            questions: kept(self.questions, old.questions),
+            ..self
+        }
     }
 
     /// Whether the zone opens at other times than its space may.
@@ -243,10 +279,8 @@ impl ZoneRules {
         if !self.own_slot_minutes().is_none_or(is_valid) {
             return Err(Invalid::SlotMinutes);
         }
-        match &self.closures {
-            Some(closures) => check_closures(closures),
-            None => Ok(()),
-        }
+        check_closures(self.closures.as_deref().unwrap_or_default())?;
+        check_questions(self.own_questions().map_or(&[], Vec::as_slice), self)
     }
 }
 

@@ -34,6 +34,8 @@ pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
     let info = NewInfo {
         title: None,
         guest: Some(guest),
+        answers: Default::default(),
+        attendees: Default::default(),
     };
     let seated = service.book_with(&caller, &write(), wanted, &info).await;
     world.log.push(format!(

@@ -70,6 +70,7 @@ impl Entry<'_> {
             team: Added(None),
         };
         keys::USER.save(self.store, &user);
+        self.index_staff(&user);
         self.totals().users += 1;
         self.note(Identity::Registered {
             user: id,
@@ -235,7 +236,7 @@ impl Entry<'_> {
         if !has_more_bookings {
             keys::PREFERENCES.put_unless_default(self.store, id, &Preferences::default());
         }
-        let has_more_info = self.erase_booking_info_of(id);
+        let has_more_info = self.erase_booking_info_of(id) | self.erase_from_meetings(id);
         Ok(Outcome::Erased {
             bookings_cancelled,
             more: has_more_bookings || has_more_info,
@@ -297,5 +298,6 @@ impl Entry<'_> {
     pub(in crate::apply) fn save_user(&mut self, user: &mut User) {
         user.version += 1;
         keys::USER.save(self.store, user);
+        self.index_staff(user);
     }
 }

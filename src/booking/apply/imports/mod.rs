@@ -125,6 +125,8 @@ impl Entry<'_> {
                         title: row.title,
                         guest: guest.map(|guest| self.import_guest(&booking, guest)),
                         reason: None,
+                        answers: Default::default(),
+                        request_token: Default::default(),
                     };
                     keys::booking_info::put(self.store, &booking, &info);
                 }

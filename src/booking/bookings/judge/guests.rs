@@ -10,7 +10,8 @@ use crate::{
     instant::Instant,
     keys,
     memberships::team::is_kept_from,
-    reply::{Kind, Quota, Refusal},
+    reply::{Invalid, Kind, Quota, Refusal},
+    spaces::desk_kind::DeskKind,
     statistics::Month,
     store::Store,
 };
@@ -53,7 +54,7 @@ pub(crate) fn may_host(
     within(open.len(), MAX_OPEN_GUESTS)
 }
 
-/// As [`may_host`], for a booking that moves to this desk and interval. Anybody may shorten it.
+/// As [`may_host`], for a booking that moves to this desk and interval. Anybody may shorten it. Another desk must hold its attendees.
 pub(crate) fn may_move_guest(
     store: &dyn Store,
     (now, format): (Instant, u32),
@@ -61,6 +62,14 @@ pub(crate) fn may_move_guest(
     booking: &Booking,
     (desk, placement): (DeskId, &Placement),
 ) -> Result<(), Refusal> {
+    if desk != booking.desk {
+        let attendees = crate::query::attendees(store, booking);
+        check_capacity(
+            store,
+            desk,
+            attendees.iter().filter(|it| it.is_invited()).count(),
+        )?;
+    }
     if !booking.is_guest() || only_shrinks(booking, (desk, placement.interval)) {
         return Ok(());
     }
@@ -78,6 +87,27 @@ pub(crate) fn may_move_guest(
     ) {
         Err(Refusal::QuotaExceeded(_)) if adds_no_guest() => Ok(()),
         verdict => verdict,
+    }
+}
+
+/// Whether a desk holds this many attendees beside their organiser.
+pub(crate) fn check_capacity(
+    store: &dyn Store,
+    desk: DeskId,
+    attendees: usize,
+) -> Result<(), Refusal> {
+    if attendees == 0 {
+        return Ok(());
+    }
+    let desk = keys::DESK
+        .get(store, desk)
+        .ok_or(Refusal::NotFound(Kind::Desk))?;
+    match desk.capacity.0 {
+        _ if desk.kind() != DeskKind::Room => Err(Refusal::Invalid(Invalid::AttendeesOutsideRoom)),
+        Some(capacity) if attendees >= usize::from(capacity) => {
+            Err(Refusal::OverCapacity { capacity })
+        }
+        _ => Ok(()),
     }
 }
 

@@ -5,7 +5,7 @@
 //! 2 space open, desk active
 //!   (then: placed by the space's present schedule? if not, the proposer places it again)
 //! 3 on the grid, in opening hours, no closure     the proposer's verdict
-//! 4 not started, or in its first slot where that is allowed
+//! 4 not started, or in its first slot where that is allowed and no approval is needed
 //! 5 notice, days ahead, longest, shortest, membership plan, open bookings, hours a week, hours a month, allowances
 //! 6 the desk is not blocked, not assigned to another, is free, and the buffers around
 //! 7 the user has no other booking of that kind
@@ -40,6 +40,7 @@ use crate::{
     ids::{BookingId, DeskId, SpaceId, UserId},
     instant::{DAY_MS, HOUR_MS, Instant, Interval, MINUTE_MS},
     keys::{self, desk_sheet::Taken},
+    meetings::approval::Approval,
     reply::{Kind, Refusal},
     spaces::layout::{Desk, Rules, Space, ZoneRules},
     store::Store,
@@ -223,6 +224,8 @@ pub(crate) struct Place {
     pub(crate) check_in: Option<Interval>,
     /// Whether the booking is charged to an allowance.
     pub(crate) is_charged: bool,
+    /// Whether staff must approve it.
+    pub(crate) needs_approval: bool,
 }
 
 /// The space and the rules of one zone. A caller that judges many desks reads them once.
@@ -320,8 +323,8 @@ pub(crate) fn may_give_up(
     booking: &Booking,
     now: Instant,
 ) -> Result<(), Refusal> {
-    if booking.hold.is_some() {
-        // The hold is unconfirmed, and the next entry is waiting.
+    if booking.hold.is_some() || booking.approval.0 == Some(Approval::Pending) {
+        // It is not certain yet, and others may be waiting.
         return Ok(());
     }
     let desk = keys::DESK
@@ -411,6 +414,7 @@ impl<'a> Case<'a> {
         Place {
             check_in: self.check_in_window(),
             is_charged: self.is_charged.get(),
+            needs_approval: self.needs_approval(),
             desk: self.desk.clone(),
             slots: self
                 .slots()
@@ -450,10 +454,11 @@ impl<'a> Case<'a> {
             }),
             Rule::Schedule => self.schedule(),
             Rule::Grid | Rule::OpeningHours | Rule::Closures => self.grid(rule),
-            Rule::NotStarted => kept(
-                self.interval().starts() > self.now || self.may_have_started(),
-                || Refusal::InThePast,
-            ),
+            Rule::NotStarted if self.interval().starts() > self.now => Verdict::Satisfied,
+            Rule::NotStarted if self.may_have_started() => {
+                kept(!self.needs_approval(), || Refusal::ApprovalRequired)
+            }
+            Rule::NotStarted => Verdict::Broken(Refusal::InThePast),
             Rule::MinimumNotice => self.minimum_notice(),
             Rule::DaysAhead => kept(self.now >= self.candidate.placement.bookable_from, || {
                 Refusal::TooFarAhead

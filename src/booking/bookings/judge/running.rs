@@ -124,6 +124,11 @@ impl<'a> Case<'a> {
         self.now.ms_since(interval.starts()) < slot_ms
     }
 
+    /// Whether staff must approve the candidate. They need no approval themselves, and nor does giving time back.
+    pub(super) fn needs_approval(&self) -> bool {
+        self.rules.approval.0.is_some() && !self.only_shrinks() && !self.is_by_staff()
+    }
+
     fn is_by_staff(&self) -> bool {
         let authority = self
             .actor

@@ -167,6 +167,7 @@ fn a_booking() -> impl Strategy<Value = Booking> {
                     wait: WaitId::from_number(index),
                     until: created_at,
                 }),
+                approval: Default::default(),
             },
         )
 }

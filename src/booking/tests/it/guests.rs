@@ -52,6 +52,8 @@ pub(crate) fn book(
                 name: "Gleb Visitor".parse().unwrap(),
                 email: Some("gleb@example.org".parse().unwrap()),
             }),
+            answers: Default::default(),
+            attendees: Default::default(),
         },
     };
     match world.submit(Actor::Member(user), command).result? {

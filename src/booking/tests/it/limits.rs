@@ -232,6 +232,9 @@ fn largest_rules() -> ZoneRules {
         slot_minutes: mesto_booking::format::Added(Some(Some(1440))),
         opening_hours: Some(OpeningHours::daily(&openings).unwrap()),
         closures: Some(largest_closures("Ж")),
+        approval: Default::default(),
+        public_requests: Default::default(),
+        questions: Default::default(),
     }
 }
 

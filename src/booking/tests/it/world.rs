@@ -301,6 +301,7 @@ pub(crate) fn space_details(slug: &str) -> SpaceDetails {
         rules: Rules::default(),
         open: true,
         visibility: mesto_booking::format::Added(None),
+        questions: Default::default(),
     }
 }
 

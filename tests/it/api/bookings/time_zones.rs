@@ -30,6 +30,7 @@ pub(super) fn space(zone: &str, (opens, closes): (u16, u16), slot_minutes: u16) 
             rules: Rules::default(),
             open: true,
             visibility: mesto_booking::format::Added(None),
+            questions: Default::default(),
         },
         schedule_revision: 1,
         created_at: Instant::EPOCH,

@@ -23,6 +23,8 @@ fn a_bookings_text_and_the_retention_keep_their_bytes() {
             missed_change: mesto_booking::format::Added(None),
         }),
         reason: Some("R".parse().unwrap()),
+        answers: Default::default(),
+        request_token: Default::default(),
     };
     let retention = RetentionChange {
         guest_retention_days: Some(2),

@@ -358,6 +358,7 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
         desk,
         rule,
         occurrences,
+        answers: Default::default(),
     };
     vec![
         ("activate", Actor::Operator, activate),

@@ -293,6 +293,7 @@ impl Pair {
             desk,
             rule,
             occurrences,
+            answers: Default::default(),
         };
         self.compare_all(actor, command, expected);
     }

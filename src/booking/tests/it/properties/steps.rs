@@ -171,6 +171,8 @@ fn some_rules() -> impl Strategy<Value = Rules> {
                     release_minutes_after,
                 }),
                 charge_no_shows: Default::default(),
+                approval: Default::default(),
+                public_requests: Default::default(),
             },
         )
 }
@@ -196,6 +198,9 @@ fn some_zone_rules() -> impl Strategy<Value = ZoneRules> {
             guests_per_member: Default::default(),
             opening_hours: None,
             closures: None,
+            approval: Default::default(),
+            public_requests: Default::default(),
+            questions: Default::default(),
         })
 }
 

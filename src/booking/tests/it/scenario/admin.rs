@@ -179,6 +179,7 @@ impl Story {
             }),
             from: options.get("from").map(|time| self.time(time)),
             to: options.get("to").map(|time| self.time(time)),
+            approval: Default::default(),
         };
         let (store, now) = (&self.world.store, self.world.now);
         let limit = line.small("limit").unwrap_or(100);

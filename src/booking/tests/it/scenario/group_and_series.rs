@@ -63,6 +63,7 @@ impl Story {
                         desk,
                         rule: daily(&occurrences),
                         occurrences,
+                        answers: Default::default(),
                     },
                 )
             }
@@ -169,6 +170,7 @@ fn series(world: &World, desk: DeskId) -> Command {
         desk,
         rule: daily(&occurrences),
         occurrences,
+        answers: Default::default(),
     }
 }
 

@@ -133,7 +133,21 @@ impl Story {
                 EventKind::Webhook(what) => format!("{what:?}"),
                 kind @ (EventKind::GuestEmailDue { .. }
                 | EventKind::TitleChanged { .. }
-                | EventKind::CheckInUndone { .. }) => {
+                | EventKind::CheckInUndone { .. }
+                | EventKind::ApprovalRequested { .. }
+                | EventKind::Approved { .. }
+                | EventKind::Declined { .. }
+                | EventKind::StaffEmailDue { .. }
+                | EventKind::DetailsChanged { .. }
+                | EventKind::AttendeeEmailDue { .. }
+                | EventKind::AttendeeArrived { .. }
+                | EventKind::VisitorExpected { .. }
+                | EventKind::VisitorArrived { .. }
+                | EventKind::VisitorRemoved { .. }
+                | EventKind::DeviceSaved { .. }
+                | EventKind::DevicePaired { .. }
+                | EventKind::DeviceDeleted { .. }
+                | EventKind::DeviceUsed { .. }) => {
                     format!("{kind:?}")
                 }
                 EventKind::ReminderDue {
@@ -339,6 +353,8 @@ impl Story {
             Outcome::Team(team) => format!("team {}", team.name),
             Outcome::TeamInvitation(invitation) => format!("invited {}", invitation.email),
             Outcome::Pass(pass) => format!("pass {}", pass.id),
+            Outcome::Visitor(visitor) => format!("visitor {visitor}"),
+            Outcome::Device(device) => format!("device {device}"),
             Outcome::Provider(provider) => format!("provider {}", provider.settings.name),
             Outcome::Message(message) => format!("message {}", message.origin().0),
             Outcome::Desks(ids) => format!("desks {}", ids.len()),

@@ -1,0 +1,141 @@
+//! Pending bookings: approving, declining and expiring them. See [`crate::meetings::approval`].
+
+use crate::{
+    apply::{Entry, check_version},
+    authorization::own_booking,
+    bookings::booking::Booking,
+    format::Added,
+    ids::BookingId,
+    instant::Interval,
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    ledger::EventKind,
+    mail::Topic,
+    meetings::approval::Approval,
+    reply::{Outcome, Refusal},
+    text::Notice,
+};
+
+impl Entry<'_> {
+    pub(super) fn approve(
+        &mut self,
+        id: BookingId,
+        expected_version: Option<u32>,
+    ) -> Result<Outcome, Refusal> {
+        let mut booking = self.booking_to_decide(id)?;
+        if booking.approval.0 == Some(Approval::Approved) && booking.cancelled_at.is_none() {
+            return Ok(Outcome::Booking(booking));
+        }
+        check_pending(&booking, expected_version)?;
+        self.stop_awaiting_decision(&booking);
+        booking.approval = Added(Some(Approval::Approved));
+        self.save_booking(&mut booking);
+        self.record(booking.space, EventKind::Approved { booking: id });
+        self.email_guest(&booking, Topic::Booked);
+        Ok(Outcome::Booking(booking))
+    }
+
+    pub(super) fn decline(
+        &mut self,
+        id: BookingId,
+        expected_version: Option<u32>,
+        reason: Option<Notice>,
+    ) -> Result<Outcome, Refusal> {
+        let booking = self.booking_to_decide(id)?;
+        if booking.approval.0 == Some(Approval::Declined) {
+            return Ok(Outcome::Booking(booking));
+        }
+        check_pending(&booking, expected_version)?;
+        self.record(booking.space, EventKind::Declined { booking: id });
+        let mut booking = self.cancel_as(booking, Approval::Declined);
+        if let Some(reason) = reason {
+            self.give_reason(&mut booking, reason);
+        }
+        Ok(Outcome::Booking(booking))
+    }
+
+    fn booking_to_decide(&self, id: BookingId) -> Result<Booking, Refusal> {
+        let booking = own_booking(self.store, self.actor, id)?;
+        self.require_staff_of(booking.space)?;
+        Ok(booking)
+    }
+
+    /// Unlike a hold, a request also expires if the cluster was down.
+    pub(in crate::apply) fn expire_request(&mut self, timer: Timer) {
+        let booking = self.stored_booking(BookingId::from_number(timer.id));
+        self.record(
+            booking.space,
+            EventKind::Declined {
+                booking: booking.id,
+            },
+        );
+        self.cancel_as(booking, Approval::Expired);
+    }
+
+    /// Makes a booking that is being changed pending. It has this check-in window at its new place.
+    pub(in crate::apply) fn request_again(
+        &mut self,
+        booking: &mut Booking,
+        check_in: Option<Interval>,
+    ) {
+        if !booking.is_pending() {
+            booking.approval = Added(Some(Approval::PendingAgain));
+            (booking.checked_in_at, booking.check_in) = (None, check_in);
+            self.note_request(booking);
+        }
+    }
+
+    /// The approval of a cancelled booking that is restored. Undo by staff does not approve a request that can still be decided.
+    pub(in crate::apply) fn restored_approval(
+        &self,
+        old: &Booking,
+        needs_approval: bool,
+    ) -> Result<Option<Approval>, Refusal> {
+        if !self.authority()?.manages(old.space) {
+            return Ok(needs_approval.then_some(Approval::Pending));
+        }
+        let is_open = |it| it != Approval::Approved && old.interval.starts() > self.now();
+        Ok(old.approval.0.map(|it| {
+            if is_open(it) {
+                Approval::Pending
+            } else {
+                Approval::Approved
+            }
+        }))
+    }
+
+    pub(in crate::apply) fn await_decision(&mut self, booking: &Booking) {
+        if booking.is_pending() {
+            self.arm(expiry(booking));
+            keys::PENDING.insert(self.store, ((), booking.id));
+            if booking.has_no_host() {
+                keys::PUBLIC_PENDING.insert(self.store, (booking.space, booking.id));
+            }
+        }
+    }
+
+    pub(in crate::apply) fn stop_awaiting_decision(&mut self, booking: &Booking) {
+        if booking.is_pending() {
+            self.disarm(expiry(booking));
+            keys::PENDING.remove(self.store, ((), booking.id));
+            keys::PUBLIC_PENDING.remove(self.store, (booking.space, booking.id));
+        }
+    }
+}
+
+fn check_pending(booking: &Booking, expected_version: Option<u32>) -> Result<(), Refusal> {
+    if !booking.is_pending() {
+        return Err(Refusal::NotPending);
+    }
+    check_version(expected_version, booking.version)
+}
+
+fn expiry(booking: &Booking) -> Timer {
+    Timer {
+        due: booking.interval.starts(),
+        kind: TimerKind::RequestExpires,
+        id: booking.id.number(),
+    }
+}

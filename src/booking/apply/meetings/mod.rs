@@ -1,0 +1,86 @@
+//! The commands of [meetings](crate::meetings).
+
+mod approval;
+mod attendees;
+mod devices;
+mod public_requests;
+mod staff;
+mod visitors;
+
+use super::Entry;
+use crate::{
+    instant::{DAY_MS, Instant},
+    keys::{self, timer::Timer},
+    meetings::MeetingCommand,
+    reply::{Outcome, Refusal},
+};
+
+impl Entry<'_> {
+    pub(super) fn decide_meeting(&mut self, command: MeetingCommand) -> Result<Outcome, Refusal> {
+        match command {
+            MeetingCommand::Approve {
+                booking,
+                expected_version,
+            } => self.approve(booking, expected_version),
+            MeetingCommand::Decline {
+                booking,
+                expected_version,
+                reason,
+            } => self.decline(booking, expected_version, reason),
+            MeetingCommand::ChangeDetails {
+                booking,
+                change,
+                expected_version,
+                to,
+            } => {
+                // A refused move must leave the attendees as they were.
+                self.try_out(|copy| {
+                    copy.change_booking_details(booking, change.clone(), expected_version, to)
+                })?;
+                self.change_booking_details(booking, change, expected_version, to)
+            }
+            MeetingCommand::DeclineAttendance { booking } => self.decline_attendance(booking),
+            MeetingCommand::CheckInAttendee { booking, number } => {
+                self.check_in_attendee(booking, number)
+            }
+            MeetingCommand::ExpectVisitor {
+                space,
+                person,
+                host,
+                expected_at,
+            } => self.expect_visitor(space, person, host, expected_at),
+            MeetingCommand::CheckInVisitor { visitor } => self.check_in_visitor(visitor),
+            MeetingCommand::RemoveVisitor { visitor } => self.remove_visitor(visitor),
+            MeetingCommand::ConfirmRequest {
+                token,
+                desk,
+                placement,
+                guest,
+                answers,
+            } => self.confirm_request(token, (desk, &placement), guest, answers),
+            MeetingCommand::WithdrawRequest { token } => self.withdraw_request(token),
+            MeetingCommand::CreateDevice { settings, token } => self.create_device(settings, token),
+            MeetingCommand::ChangeDevice { device, settings } => {
+                self.change_device(device, settings)
+            }
+            MeetingCommand::DeleteDevice { device } => self.delete_device(device),
+            MeetingCommand::OfferPairing { device, code } => self.offer_pairing(device, code),
+            MeetingCommand::PairDevice { code, token } => self.pair_device(code, token),
+            MeetingCommand::AtDevice { token, action } => self.act_at_device(token, action),
+        }
+    }
+
+    /// Whether the data of people whose visit was over at this time is to be erased now. If not, the timer is set to look again, at most
+    /// a day later once the visit is over, so that a change of the setting reaches everybody.
+    fn has_expired(&mut self, over_at: Instant, timer: Timer) -> bool {
+        let days = keys::SETTINGS
+            .get_or_default(self.store)
+            .guest_retention_days();
+        let expires = over_at.plus_ms(u64::from(days) * DAY_MS);
+        if expires > self.now() {
+            let due = expires.min(over_at.max(self.now()).plus_ms(DAY_MS));
+            self.arm(Timer { due, ..timer });
+        }
+        expires <= self.now()
+    }
+}

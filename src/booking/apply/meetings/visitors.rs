@@ -1,0 +1,140 @@
+//! Expecting visitors, checking them in, and erasing them.
+
+use crate::{
+    accounts::{account::User, unproven::is_stranger},
+    apply::{Entry, full},
+    bookings::info::Guest,
+    command::Actor,
+    ids::{SpaceId, UserId, VisitorId},
+    instant::{DAY_MS, Instant},
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    ledger::EventKind,
+    meetings::visitor::{MAX_VISITORS_PER_DAY, MAX_VISITORS_PER_HOST, Visitor},
+    reply::{Invalid, Kind, Outcome, Refusal},
+    spaces::rules::MAX_DAYS_AHEAD,
+};
+
+impl Entry<'_> {
+    pub(super) fn expect_visitor(
+        &mut self,
+        space: SpaceId,
+        person: Guest,
+        host: Option<UserId>,
+        expected_at: Instant,
+    ) -> Result<Outcome, Refusal> {
+        let is_own = host.map(Actor::Member) == Some(self.actor);
+        if !is_own {
+            self.require_staff_of(space)?;
+        }
+        if let Some(host) = host {
+            let account = keys::USER.get(self.store, host).filter(User::is_active);
+            if is_stranger(self.store, &account.ok_or(Refusal::NotFound(Kind::User))?) {
+                return Err(Refusal::EmailUnverified);
+            }
+            if keys::VISITOR_OF_HOST.all_of(self.store, host).len() >= MAX_VISITORS_PER_HOST {
+                return Err(full(MAX_VISITORS_PER_HOST));
+            }
+        }
+        if keys::SPACE
+            .get(self.store, space)
+            .is_none_or(|it| it.is_archived())
+        {
+            return Err(Refusal::NotFound(Kind::Space));
+        }
+        let possible =
+            self.now().minus_ms(DAY_MS)..=self.now().plus_ms(u64::from(MAX_DAYS_AHEAD) * DAY_MS);
+        if !possible.contains(&expected_at) {
+            return Err(Refusal::Invalid(Invalid::ExpectedAt));
+        }
+        let day = (space, expected_at.day());
+        if keys::VISITOR_OF_DAY.all_of(self.store, day).len() >= MAX_VISITORS_PER_DAY {
+            return Err(full(MAX_VISITORS_PER_DAY));
+        }
+        let id = VisitorId::assigned(self.stamp.index, self.ordinal());
+        keys::VISITOR.save(
+            self.store,
+            &Visitor {
+                id,
+                space,
+                person,
+                host,
+                expected_at,
+                arrived_at: None,
+            },
+        );
+        keys::VISITOR_OF_DAY.insert(self.store, (day, id));
+        if let Some(host) = host {
+            keys::VISITOR_OF_HOST.insert(self.store, (host, id));
+        }
+        let due = expected_at.max(self.now()).plus_ms(DAY_MS);
+        self.arm(Timer {
+            due,
+            kind: TimerKind::VisitorExpires,
+            id: id.number(),
+        });
+        self.record(space, EventKind::VisitorExpected { visitor: id });
+        Ok(Outcome::Visitor(id))
+    }
+
+    /// A visitor of the caller's, or of a space that the caller manages.
+    fn own_visitor(&self, id: VisitorId) -> Result<Visitor, Refusal> {
+        let authority = self.authority()?;
+        let may = |it: &Visitor| {
+            authority.manages(it.space) || it.host.is_some_and(|host| authority.covers(host))
+        };
+        keys::VISITOR
+            .get(self.store, id)
+            .filter(may)
+            .ok_or(Refusal::NotFound(Kind::Visitor))
+    }
+
+    pub(super) fn check_in_visitor(&mut self, id: VisitorId) -> Result<Outcome, Refusal> {
+        let mut visitor = self.own_visitor(id)?;
+        self.require_staff_of(visitor.space)?;
+        if visitor.arrived_at.is_none() {
+            visitor.arrived_at = Some(self.now());
+            keys::VISITOR.save(self.store, &visitor);
+            self.record(visitor.space, EventKind::VisitorArrived { visitor: id });
+        }
+        Ok(Outcome::Visitor(id))
+    }
+
+    pub(super) fn remove_visitor(&mut self, id: VisitorId) -> Result<Outcome, Refusal> {
+        let visitor = self.own_visitor(id)?;
+        self.erase_visitor(&visitor);
+        self.record(visitor.space, EventKind::VisitorRemoved { visitor: id });
+        Ok(Outcome::Done)
+    }
+
+    /// The timer of a visitor who was removed does nothing.
+    pub(in crate::apply) fn expire_visitor(&mut self, timer: Timer) {
+        if let Some(visitor) = keys::VISITOR.get(self.store, VisitorId::from_number(timer.id))
+            && self.has_expired(visitor.expected_at, timer)
+        {
+            self.erase_visitor(&visitor);
+        }
+    }
+
+    pub(super) fn erase_visitors_of(&mut self, host: UserId) {
+        for id in keys::VISITOR_OF_HOST.all_of(self.store, host) {
+            let visitor = keys::VISITOR
+                .get(self.store, id)
+                .expect("the index names visitors that exist");
+            self.erase_visitor(&visitor);
+        }
+    }
+
+    fn erase_visitor(&mut self, visitor: &Visitor) {
+        keys::VISITOR.delete(self.store, visitor.id);
+        keys::VISITOR_OF_DAY.remove(
+            self.store,
+            ((visitor.space, visitor.expected_at.day()), visitor.id),
+        );
+        if let Some(host) = visitor.host {
+            keys::VISITOR_OF_HOST.remove(self.store, (host, visitor.id));
+        }
+    }
+}

@@ -1,0 +1,79 @@
+//! The people who are invited to a room.
+//!
+//! An organiser must not learn whether an address has an account. So everything that they can observe is the same for members and
+//! outsiders: the stored name and address, the daily limit on emails, and the time of erasure. Only the delivery differs.
+
+use crate::{
+    ids::UserId,
+    instant::Instant,
+    reply::{Invalid, Refusal},
+    text::{DisplayName, Email},
+};
+use serde::{Deserialize, Serialize};
+
+pub const MAX_ATTENDEES: usize = 50;
+/// The most people that one booking has ever listed. A removed attendee is kept, to be told of the removal.
+pub const MAX_ATTENDEES_EVER: usize = 100;
+
+/// An attendee as the organiser names them: by address, by name, or by both.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Person {
+    pub email: Option<Email>,
+    pub name: Option<DisplayName>,
+}
+
+impl Person {
+    /// Whether both mean the same person: by address, or by name if neither has one.
+    #[must_use]
+    pub fn is(&self, other: &Person) -> bool {
+        self.email == other.email && (self.email.is_some() || self.name == other.name)
+    }
+
+    /// The name, or else the address.
+    #[must_use]
+    pub fn label(&self) -> &str {
+        let name = self.name.as_ref().map(DisplayName::as_str);
+        name.or(self.email.as_ref().map(Email::as_str))
+            .unwrap_or_default()
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Attendee {
+    /// Its number within the booking, which never changes.
+    pub number: u16,
+    pub person: Person,
+    /// The account that had the address when it was invited. The organiser is never shown this.
+    pub user: Option<UserId>,
+    pub state: Attendance,
+    /// Whether the invitation was within the organiser's limit on emails. A member is emailed in any case.
+    pub emailed: bool,
+    /// Whether that limit was reached at the last change.
+    pub missed_change: bool,
+    pub arrived_at: Option<Instant>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Attendance {
+    Invited,
+    Declined,
+    Removed,
+}
+
+impl Attendee {
+    #[must_use]
+    pub fn is_invited(&self) -> bool {
+        self.state == Attendance::Invited
+    }
+}
+
+/// Checks a list of attendees by itself.
+pub(crate) fn check_people(people: &[Person]) -> Result<(), Refusal> {
+    let is_good = |(at, it): (usize, &Person)| {
+        !it.label().is_empty() && !people[..at].iter().any(|other| other.is(it))
+    };
+    if people.len() > MAX_ATTENDEES || !people.iter().enumerate().all(is_good) {
+        return Err(Refusal::Invalid(Invalid::Attendees));
+    }
+    Ok(())
+}

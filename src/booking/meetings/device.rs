@@ -1,0 +1,97 @@
+//! Devices: displays at rooms and in the lobby, and doors. Each has a token that is good for nothing else.
+
+use crate::{
+    authorization::require_admin,
+    command::{Actor, Placement},
+    ids::{BookingId, DeskId, DeviceId, SpaceId},
+    instant::{HOUR_MS, Instant, MINUTE_MS},
+    named::named,
+    secret::TokenHash,
+    store::Store,
+    text::{Email, Name},
+};
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
+
+pub const MAX_DEVICES: usize = 500;
+pub const MAX_DESKS_PER_DEVICE: usize = 64;
+/// How long a pairing code is valid.
+pub const PAIRING_TTL_MS: u64 = 10 * MINUTE_MS;
+/// How long before a booking a door lets its people in, and a display checks it in.
+pub const EARLY_ENTRY_MS: u64 = 30 * MINUTE_MS;
+/// A display books or adds this much at most, unless it is a single slot.
+pub const MAX_BOOKED_AT_DISPLAY_MS: u64 = HOUR_MS;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DeviceKind {
+    Display,
+    Door,
+}
+
+named! { DeviceKind:
+    DeviceKind::Display => "display",
+    DeviceKind::Door => "door",
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DeviceSettings {
+    pub name: Name,
+    pub kind: DeviceKind,
+    pub space: SpaceId,
+    /// The rooms that a display shows and acts on; without any, it shows all rooms and has no buttons. A door with desks admits only
+    /// the people who have one of them.
+    pub desks: BTreeSet<DeskId>,
+    pub shows_titles: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Device {
+    pub id: DeviceId,
+    pub settings: DeviceSettings,
+    pub token: TokenHash,
+    /// The administrator who has seen its token, or the code that it was paired with.
+    pub issued_by: Actor,
+    pub pairing: Option<Pairing>,
+    pub created_at: Instant,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Pairing {
+    pub code: TokenHash,
+    pub offered_by: Actor,
+    pub offered_at: Instant,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum DeviceAction {
+    /// At a display, as are the next three.
+    CheckIn { booking: BookingId },
+    /// Books a room from the running slot on, for a guest who has the display's name.
+    BookNow { desk: DeskId, placement: Placement },
+    Extend {
+        booking: BookingId,
+        placement: Placement,
+        placed_from: u32,
+    },
+    /// Ends a running booking with its running slot.
+    End {
+        booking: BookingId,
+        ends_at: Instant,
+    },
+    /// At a door: checks in what [`entry`](crate::query::entry) finds for this address.
+    Enter { email: Email },
+}
+
+impl Device {
+    /// Whether its token works. It stops when the administrator who issued it is none any more.
+    #[must_use]
+    pub fn is_active(&self, store: &dyn Store) -> bool {
+        require_admin(store, self.issued_by).is_ok()
+    }
+
+    /// Whether it shows a desk of its space, or admits the people who have it.
+    #[must_use]
+    pub fn covers(&self, desk: DeskId) -> bool {
+        self.settings.desks.is_empty() || self.settings.desks.contains(&desk)
+    }
+}

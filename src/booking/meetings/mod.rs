@@ -1,0 +1,125 @@
+//! Meetings: approval, questions, attendees, visitors, requests from the public, and devices. All of it is from format 8 on.
+
+pub mod approval;
+pub mod attendee;
+pub mod device;
+pub mod question;
+pub mod visitor;
+
+use crate::{
+    bookings::info::Guest,
+    command::{Command, MoveTo, Placement},
+    format::Since,
+    ids::{BookingId, DeskId, DeviceId, SpaceId, UserId, VisitorId},
+    instant::Instant,
+    secret::TokenHash,
+    text::{Notice, Title},
+};
+use attendee::Person;
+use device::{DeviceAction, DeviceSettings};
+use question::Answer;
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MeetingCommand {
+    /// Approves a pending booking; an approved one stays as it is. Staff of its space.
+    Approve {
+        booking: BookingId,
+        expected_version: Option<u32>,
+    },
+    /// Declines a pending booking, which cancels it; a declined one stays as it is. Staff of its space.
+    Decline {
+        booking: BookingId,
+        expected_version: Option<u32>,
+        reason: Option<Notice>,
+    },
+    /// Changes the details of a booking, and may move it in the same step. Its user, or staff of its space.
+    ChangeDetails {
+        booking: BookingId,
+        change: DetailsChange,
+        expected_version: Option<u32>,
+        to: Option<MoveTo>,
+    },
+    /// Declines an invitation to a meeting. The member who is invited.
+    DeclineAttendance {
+        booking: BookingId,
+    },
+    /// Records that an attendee has come, and tells the organiser. Staff of the space.
+    CheckInAttendee {
+        booking: BookingId,
+        number: u16,
+    },
+    /// A member for themselves; staff of the space for any host or none.
+    ExpectVisitor {
+        space: SpaceId,
+        person: Guest,
+        host: Option<UserId>,
+        expected_at: Instant,
+    },
+    /// Records that a visitor has come, and tells the host. Staff of the space.
+    CheckInVisitor {
+        visitor: VisitorId,
+    },
+    /// The host, or staff of the space.
+    RemoveVisitor {
+        visitor: VisitorId,
+    },
+    /// Makes a pending booking for a person who has confirmed their address. A token makes one booking only. System only.
+    ConfirmRequest {
+        token: TokenHash,
+        desk: DeskId,
+        placement: Placement,
+        guest: Guest,
+        answers: Vec<Answer>,
+    },
+    /// Cancels the booking that this token has made. System only.
+    WithdrawRequest {
+        token: TokenHash,
+    },
+    /// Operator and admins, as are the next three.
+    CreateDevice {
+        settings: DeviceSettings,
+        token: TokenHash,
+    },
+    ChangeDevice {
+        device: DeviceId,
+        settings: DeviceSettings,
+    },
+    DeleteDevice {
+        device: DeviceId,
+    },
+    /// Lets one tablet pair with this code, for a short time.
+    OfferPairing {
+        device: DeviceId,
+        code: TokenHash,
+    },
+    /// Gives the device of a code a new token, in place of its old one. System only.
+    PairDevice {
+        code: TokenHash,
+        token: TokenHash,
+    },
+    /// An action at the device that has this token. System only.
+    AtDevice {
+        token: TokenHash,
+        action: DeviceAction,
+    },
+}
+
+/// A change of a booking's details. `None` leaves one as it is.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DetailsChange {
+    /// `Some(None)` removes the title.
+    pub title: Option<Option<Title>>,
+    pub answers: Option<Vec<Answer>>,
+    /// The whole list from now on.
+    pub attendees: Option<Vec<Person>>,
+}
+
+impl From<MeetingCommand> for Command {
+    fn from(command: MeetingCommand) -> Command {
+        Command::Meeting {
+            since: Since,
+            command,
+        }
+    }
+}
