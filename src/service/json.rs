@@ -83,9 +83,25 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         }
         EventKind::GuestEmailDue { booking, .. }
         | EventKind::TitleChanged { booking }
-        | EventKind::CheckInUndone { booking } => {
+        | EventKind::CheckInUndone { booking }
+        | EventKind::ApprovalRequested { booking }
+        | EventKind::Approved { booking }
+        | EventKind::Declined { booking }
+        | EventKind::StaffEmailDue { booking, .. }
+        | EventKind::DetailsChanged { booking }
+        | EventKind::AttendeeEmailDue { booking, .. } => {
             json!({"booking": booking.to_string()})
         }
+        EventKind::AttendeeArrived { booking, number } => {
+            json!({"booking": booking.to_string(), "attendee": number})
+        }
+        EventKind::VisitorExpected { visitor }
+        | EventKind::VisitorArrived { visitor }
+        | EventKind::VisitorRemoved { visitor } => json!({"visitor": visitor.to_string()}),
+        EventKind::DeviceSaved { device }
+        | EventKind::DevicePaired { device }
+        | EventKind::DeviceDeleted { device }
+        | EventKind::DeviceUsed { device } => json!({"device": device.to_string()}),
         EventKind::Imported { bookings } => json!({"bookings": bookings}),
         EventKind::DeskChanged { desk } => json!({"desk": desk.to_string()}),
         EventKind::HallChanged { hall } => json!({"hall": hall.to_string()}),

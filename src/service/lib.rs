@@ -25,6 +25,7 @@ pub mod imports;
 pub mod json;
 pub mod limits;
 pub mod mail;
+pub mod meetings;
 pub mod memberships;
 pub mod network;
 pub mod rate_limiter;
@@ -109,6 +110,7 @@ pub struct Service {
     emails_by_address: RateLimiter,
     /// By manager.
     team_invitations: RateLimiter,
+    public_requests: meetings::public_requests::RequestLimits,
     mail_queue: Arc<MailQueue>,
     /// The outage that this node's mailer observes while the node leads.
     mail_outage: Mutex<Option<Outage>>,
@@ -197,6 +199,7 @@ impl Service {
                 window_ms,
                 RATE_LIMITER_ENTRIES,
             ),
+            public_requests: meetings::public_requests::RequestLimits::new(),
             mail_queue,
             mail_outage: Mutex::default(),
             callable_networks,

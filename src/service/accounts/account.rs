@@ -3,6 +3,10 @@
 //! Passwords are hashed before anything is proposed. With an `Idempotency-Key` a retried registration gets the account that the
 //! first attempt made.
 
+use crate::meetings::{
+    attendees::invitation,
+    visitors::{self, ShownVisitor},
+};
 use mesto_booking::{
     memberships::{pass::Pass, team::TeamInvitation},
     text::Name,
@@ -78,6 +82,9 @@ pub struct Export {
     /// The name of the team.
     pub team: Option<Name>,
     pub team_invitations: Vec<TeamInvitation>,
+    /// The newest meetings that the user is invited to.
+    pub attending: Vec<ShownBooking>,
+    pub visitors: Vec<ShownVisitor>,
     pub desks: Vec<AssignedDesk>,
     /// Bookings, newest first.
     pub bookings: Vec<ShownBooking>,
@@ -435,6 +442,16 @@ fn identity(view: &ReadView<'_>, user: User) -> Export {
             .team()
             .and_then(|id| query::team(view.store, id))
             .map(|it| it.name),
+        attending: query::attended_by(view.store, user.id, None, PAGE_ITEMS_MAX)
+            .items
+            .into_iter()
+            .filter(|_| !view.caller.is_some_and(|it| it.is_stranger))
+            .map(|it| invitation(view, it).shown)
+            .collect(),
+        visitors: query::visitors_of(view.store, user.id)
+            .into_iter()
+            .filter_map(|it| visitors::shown(view, it))
+            .collect(),
         team_invitations: user
             .email
             .iter()

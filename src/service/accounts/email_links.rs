@@ -257,7 +257,7 @@ impl Service {
     }
 
     /// Queues an email in the language of `user`, or else in the cluster's.
-    pub(super) fn queue_email(
+    pub(crate) fn queue_email(
         &self,
         to: &Email,
         user: Option<UserId>,

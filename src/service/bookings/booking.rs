@@ -18,18 +18,22 @@ use mesto_booking::{
         info::NewInfo,
     },
     command::MoveTo,
-    format::Since,
+    format::{Added, Since},
     ids::{BookingId, DeskId, UserId},
+    meetings::{DetailsChange, MeetingCommand, attendee::Person},
     query::{self, BookingDetails},
+    spaces::layout::Space,
     text::{Notice, Title},
 };
 
 use super::{
-    placement::{Placed, for_move, place_on},
+    placement::{for_move, place_on, space_at},
     running::{Running, moved_span},
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Refused, Service, Write,
+    failure::unexpected,
+    meetings::questions::{GivenAnswers, resolve},
     write::{Scheduled, outcome},
 };
 
@@ -53,6 +57,17 @@ pub struct Move {
     pub ends_at: Option<Instant>,
     /// Only if it still has this version.
     pub expected_version: Option<u32>,
+}
+
+/// A change of a booking's details; `None` leaves one as it is.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct DetailsEdit {
+    /// `Some(None)` removes the title.
+    pub title: Option<Option<Title>>,
+    /// All answers from now on.
+    pub answers: Option<GivenAnswers>,
+    /// All attendees from now on.
+    pub attendees: Option<Vec<Person>>,
 }
 
 /// A selection of a user's bookings.
@@ -101,10 +116,36 @@ impl Service {
         wanted: NewBooking,
         info: &NewInfo,
     ) -> Result<Indexed<ShownBooking>, Failure> {
+        self.book_answering(caller, write, wanted, (info, &GivenAnswers::new()))
+            .await
+    }
+
+    /// As [`Self::book_with`], with answers to the desk's questions. A member must answer the required ones for a booking of their own.
+    pub async fn book_answering(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        wanted: NewBooking,
+        (info, given): (&NewInfo, &GivenAnswers),
+    ) -> Result<Indexed<ShownBooking>, Failure> {
         let prepare = |view: &ReadView<'_>| {
-            let placement = place_new(view, &wanted)?;
-            let (for_user, desk) = (wanted.user, wanted.desk);
-            let command = if *info == NewInfo::default() {
+            let (for_user, desk, mut answers) = (wanted.user, wanted.desk, Ok(Vec::new()));
+            let placement = place_on(view, desk, |schedule| {
+                let is_strict =
+                    info.guest.is_none() && must_answer(caller, for_user, schedule.space());
+                answers = resolve(schedule.space().details.questions(), given, is_strict);
+                (
+                    wanted.starts_at,
+                    wanted
+                        .ends_at
+                        .unwrap_or_else(|| schedule.slot_end(wanted.starts_at)),
+                )
+            })?;
+            let info = NewInfo {
+                answers: Added(Some(answers?).filter(|it| !it.is_empty())),
+                ..info.clone()
+            };
+            let command = if info == NewInfo::default() {
                 Command::CreateBooking {
                     for_user,
                     desk,
@@ -116,7 +157,7 @@ impl Service {
                     for_user,
                     desk,
                     placement,
-                    info: info.clone(),
+                    info,
                 }
             };
             Ok((command, placement.interval))
@@ -141,30 +182,28 @@ impl Service {
         write: &Write,
         wanted: Move,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        self.change_booking(caller, write, wanted, None).await
+        self.change_booking(caller, write, wanted, &DetailsEdit::default())
+            .await
     }
 
-    /// Moves a booking, sets its title, or both in one step. `Some(None)` removes the title.
+    /// Moves a booking, changes its details, or both in one step.
     pub async fn change_booking(
         &self,
         caller: &Caller,
         write: &Write,
         wanted: Move,
-        title: Option<Option<Title>>,
+        edit: &DetailsEdit,
     ) -> Result<Indexed<ShownBooking>, Failure> {
-        let set_title = |to| {
-            title.clone().map(|title| Command::SetTitle {
-                since: Since,
-                booking: wanted.booking,
-                title,
-                expected_version: wanted.expected_version,
-                to,
-            })
-        };
-        if let (None, None, None) = (wanted.desk, wanted.starts_at, wanted.ends_at)
-            && let Some(command) = set_title(None)
+        if (None, None, None) == (wanted.desk, wanted.starts_at, wanted.ends_at)
+            && *edit != DetailsEdit::default()
         {
-            let proposed = self.propose(caller.actor(), write, command).await?;
+            let command = self.read_own(caller, Consistency::Linearizable, |view| {
+                own(view, wanted.booking)?;
+                edit_command(view, caller, (&wanted, edit), None)?.ok_or_else(unexpected)
+            });
+            let proposed = self
+                .propose_or_replay(caller.actor(), write, command.await?.value)
+                .await?;
             return self.show(proposed).await;
         }
         let found = self.read_own(caller, Consistency::Linearizable, |view| {
@@ -191,13 +230,15 @@ impl Service {
                 placement,
                 placed_from: version,
             };
-            let command = set_title(Some(to)).unwrap_or(Command::MoveBooking {
-                booking: wanted.booking,
-                desk: wanted.desk,
-                placement,
-                expected_version: wanted.expected_version,
-                placed_from: Some(version),
-            });
+            let command = edit_command(view, caller, (&wanted, edit), Some(to))?.unwrap_or(
+                Command::MoveBooking {
+                    booking: wanted.booking,
+                    desk: wanted.desk,
+                    placement,
+                    expected_version: wanted.expected_version,
+                    placed_from: Some(version),
+                },
+            );
             // A running booking would have another desk from the running slot on.
             let rest = Running::of(view, &booking)
                 .filter(|_| placement.interval.contains(view.now))
@@ -467,13 +508,51 @@ pub(super) fn own(view: &ReadView<'_>, id: BookingId) -> Result<Booking, Failure
     booking.filter(may).ok_or(Failure::NotFound("booking"))
 }
 
-fn place_new(view: &ReadView<'_>, wanted: &NewBooking) -> Placed {
-    place_on(view, wanted.desk, |schedule| {
-        let ends_at = wanted
-            .ends_at
-            .unwrap_or_else(|| schedule.slot_end(wanted.starts_at));
-        (wanted.starts_at, ends_at)
-    })
+/// Whether required questions must be answered. Staff, and those who book for others, may not know the answers.
+pub(super) fn must_answer(caller: &Caller, user: Option<UserId>, space: &Space) -> bool {
+    user.is_none_or(|user| user == caller.user) && !caller.manages(space.id)
+}
+
+/// The command that changes a booking's details, and may move it; `None` if no detail changes.
+fn edit_command(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    (wanted, edit): (&Move, &DetailsEdit),
+    to: Option<MoveTo>,
+) -> Result<Option<Command>, Failure> {
+    let (booking, expected_version) = (wanted.booking, wanted.expected_version);
+    if edit.answers.is_none() && edit.attendees.is_none() {
+        return Ok(edit.title.clone().map(|title| Command::SetTitle {
+            since: Since,
+            booking,
+            title,
+            expected_version,
+            to,
+        }));
+    }
+    let old = query::booking(view.store, booking).ok_or(Failure::NotFound("booking"))?;
+    let space = space_at(view, wanted.desk.unwrap_or(old.desk))?;
+    let answers = edit.answers.as_ref().map(|given| {
+        resolve(
+            space.details.questions(),
+            given,
+            must_answer(caller, Some(old.user), &space),
+        )
+    });
+    let change = DetailsChange {
+        title: edit.title.clone(),
+        answers: answers.transpose()?,
+        attendees: edit.attendees.clone(),
+    };
+    Ok(Some(
+        MeetingCommand::ChangeDetails {
+            booking,
+            change,
+            expected_version,
+            to,
+        }
+        .into(),
+    ))
 }
 
 /// Fills the omitted fields of a move from the stored booking, and returns the placement and the booking's version. An earlier

@@ -10,6 +10,7 @@ use mesto_booking::{
         bulk_cancel::BulkCancel,
     },
     ids::{BookingId, DeskId, HallId, UserId, ZoneId},
+    meetings::approval::Approval,
     query::{self, BookingFilter, Page, StartCursor},
     text::{Notice, TimeZoneName},
 };
@@ -33,6 +34,7 @@ pub struct BookingList {
     pub user: Option<String>,
     /// With this status.
     pub status: Option<BookingStatus>,
+    pub approval: Option<Approval>,
     /// Ending after this.
     pub from: Option<Instant>,
     /// Starting before this.
@@ -187,6 +189,7 @@ fn list(view: &ReadView<'_>, wanted: &BookingList) -> Result<(Vec<Listed>, Optio
         desk: wanted.desk,
         user,
         status: wanted.status,
+        approval: wanted.approval,
         from: wanted.from,
         to: wanted.to,
     };

@@ -17,7 +17,9 @@ use super::{
     series::{NewSeries, ShownSeries},
     waitlist::{NewWait, WaitTarget},
 };
-use crate::{Caller, Consistency, Failure, Indexed, Service, Write};
+use crate::{
+    Caller, Consistency, Failure, Indexed, Service, Write, meetings::questions::GivenAnswers,
+};
 
 impl Service {
     /// Books a desk for the user with this address.
@@ -27,7 +29,7 @@ impl Service {
         write: &Write,
         address: &Email,
         mut wanted: NewBooking,
-        info: &NewInfo,
+        details: (&NewInfo, &GivenAnswers),
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let desk = WaitTarget::Desk(wanted.desk);
         match self
@@ -37,7 +39,7 @@ impl Service {
             Ok(user) => wanted.user = Some(user),
             Err(failure) => return self.first_booking(caller, write, failure).await,
         }
-        self.book_with(caller, write, wanted, info).await
+        self.book_answering(caller, write, wanted, details).await
     }
 
     /// Books a series for the user with this address.

@@ -10,9 +10,9 @@ use std::fmt::Display;
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use mesto_booking::{
     Command, Instant, Interval,
-    accounts::account::User,
+    accounts::{account::User, unproven::is_stranger},
     bookings::booking::Booking,
-    ids::DeskId,
+    ids::{BookingId, DeskId},
     instant::DAY_MS,
     query,
     secret::TokenHash,
@@ -20,7 +20,7 @@ use mesto_booking::{
 };
 use sha2::{Digest, Sha256};
 
-use super::ical::{Calendar, Event, Status};
+use super::ical::{Calendar, Event, Method, Status};
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
     limits::{FEED_DAYS_AHEAD, FEED_DAYS_BACK, FEED_ITEMS_MAX},
@@ -114,6 +114,24 @@ impl Service {
         indexed.await?.found_or(Failure::Unauthenticated)
     }
 
+    /// One booking of the caller's, or of a space that they manage, as a calendar file.
+    pub async fn calendar_of_booking(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        booking: BookingId,
+    ) -> Result<Indexed<Calendar>, Failure> {
+        let indexed = self.read_own(caller, consistency, |view| {
+            let events = vec![event_of(view, &super::booking::own(view, booking)?)];
+            Ok(Calendar {
+                name: "Mesto".to_owned(),
+                method: Some(Method::Publish),
+                events,
+            })
+        });
+        indexed.await?.transpose()
+    }
+
     /// Returns the calendar of a desk's bookings and blocks.
     pub async fn feed_of_desk(
         &self,
@@ -153,6 +171,13 @@ fn feed_of(view: &ReadView<'_>, user: &User) -> Calendar {
         .iter()
         .map(|booking| event_of(view, booking))
         .collect();
+    if !is_stranger(view.store, user) {
+        let attended = query::attended_by(view.store, user.id, None, FEED_ITEMS_MAX).items;
+        let attended = attended
+            .iter()
+            .filter(|it| it.interval.overlaps(window(view.now)));
+        events.extend(attended.map(|it| attendees_event_of(view, it)));
+    }
     events.truncate(FEED_ITEMS_MAX);
     Calendar {
         name: "Mesto".to_owned(),
@@ -171,6 +196,15 @@ pub(crate) fn event_of(view: &ReadView<'_>, booking: &Booking) -> Event {
     event
 }
 
+/// The same for a member who is invited, who sees the title and not the guest.
+pub(crate) fn attendees_event_of(view: &ReadView<'_>, booking: &Booking) -> Event {
+    let mut event = untitled_event_of(view, booking);
+    if let Some(title) = query::booking_info(view.store, booking).title {
+        event.summary = format!("{title} · {}", event.summary);
+    }
+    event
+}
+
 /// The same without any text that its user has chosen.
 pub(crate) fn untitled_event_of(view: &ReadView<'_>, booking: &Booking) -> Event {
     let label = query::desk(view.store, booking.desk).map(|desk| desk.label.to_string());
@@ -178,7 +212,9 @@ pub(crate) fn untitled_event_of(view: &ReadView<'_>, booking: &Booking) -> Event
     let space = space.map(|space| space.details.name.to_string());
     let hall = query::hall(view.store, booking.hall).map(|hall| hall.name.to_string());
     let (label, space) = (label.unwrap_or_default(), space.unwrap_or_default());
-    let status = if booking.is_active() {
+    let status = if booking.is_pending() {
+        Status::Tentative
+    } else if booking.is_active() {
         Status::Confirmed
     } else {
         Status::Cancelled

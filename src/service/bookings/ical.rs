@@ -61,6 +61,8 @@ pub enum Method {
     Request,
     /// Take it out.
     Cancel,
+    /// Add the event from a file that the user has opened.
+    Publish,
 }
 
 impl Method {
@@ -69,6 +71,7 @@ impl Method {
         match self {
             Self::Request => "REQUEST",
             Self::Cancel => "CANCEL",
+            Self::Publish => "PUBLISH",
         }
     }
 }
@@ -76,6 +79,8 @@ impl Method {
 /// Whether an event takes place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Status {
+    /// It awaits approval.
+    Tentative,
     Confirmed,
     Cancelled,
 }
@@ -125,11 +130,14 @@ impl Text {
         self.escaped_line("LOCATION", &event.location);
         self.escaped_line("DESCRIPTION", &event.description);
         let status = match event.status {
+            Status::Tentative => "TENTATIVE",
             Status::Confirmed => "CONFIRMED",
             Status::Cancelled => "CANCELLED",
         };
         self.line("STATUS", status);
-        let (transparency, in_outlook) = if event.is_busy {
+        let (transparency, in_outlook) = if event.is_busy && event.status == Status::Tentative {
+            ("OPAQUE", "TENTATIVE")
+        } else if event.is_busy {
             ("OPAQUE", "BUSY")
         } else {
             ("TRANSPARENT", "FREE")

@@ -13,7 +13,7 @@ pub mod ical;
 pub mod import;
 pub mod my_bookings;
 pub mod outside_hours;
-mod placement;
+pub(crate) mod placement;
 pub mod recurrence;
 pub mod running;
 pub mod series;

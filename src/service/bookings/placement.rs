@@ -32,7 +32,7 @@ pub(crate) fn place_in(format: u32, schedule: &Schedule<'_>, interval: Interval)
 }
 
 /// A desk's space, with the hours and rules of the desk's zone.
-pub(super) fn space_at(view: &ReadView<'_>, desk: DeskId) -> Result<Arc<Space>, Failure> {
+pub(crate) fn space_at(view: &ReadView<'_>, desk: DeskId) -> Result<Arc<Space>, Failure> {
     let desk = query::desk(view.store, desk).ok_or(Failure::NotFound("desk"))?;
     query::space_at_desk(view.store, &desk).ok_or(Failure::NotFound("space"))
 }

@@ -23,13 +23,13 @@ pub struct Running {
     pub rest_from: Instant,
     /// When it would end if its user left now; `None` in its last slot.
     pub early_end: Option<Instant>,
-    /// When it would end with one slot more; `None` if the desk's zone closes.
+    /// When it would end with one slot more; `None` if the desk's zone closes, or needs approval.
     pub later_end: Option<Instant>,
 }
 
 impl Running {
     /// `None` if the booking is not running, or the cluster cannot change it yet.
-    pub(super) fn of(view: &ReadView<'_>, booking: &Booking) -> Option<Self> {
+    pub(crate) fn of(view: &ReadView<'_>, booking: &Booking) -> Option<Self> {
         if !can_change(view, booking) {
             return None;
         }
@@ -39,7 +39,10 @@ impl Running {
         Some(Self {
             rest_from: slot.map_or(booking.interval.starts(), Interval::starts),
             early_end: Some(early_end(&schedule, view.now)).filter(|early| *early < ends),
-            later_end: schedule.slot_at(ends).map(Interval::ends),
+            later_end: schedule
+                .slot_at(ends)
+                .map(Interval::ends)
+                .filter(|_| space.details.rules.approval.0.is_none()),
         })
     }
 }

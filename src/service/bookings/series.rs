@@ -5,6 +5,8 @@
 //! of the change. A local time that does not exist on a date begins when the hour that is missing would have ended; of two, it is
 //! the earlier; a date that does not exist at all is left out. Each time is then judged like any booking.
 
+use crate::meetings::questions::{GivenAnswers, resolve};
+use mesto_booking::format::Added;
 use mesto_booking::{
     bookings::dry_run::{Question, uses},
     memberships::{balance::Use, charges::Cover},
@@ -22,7 +24,7 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{ShownBooking, forbidden_first},
+    booking::{ShownBooking, forbidden_first, must_answer},
     group_and_series::{PreparedCommand, RequestedPart, may_see, show_all},
     placement::{beyond_the_calendar, interval},
     recurrence::{Ends, MAX_SPAN_DAYS, Pattern},
@@ -48,6 +50,8 @@ pub struct NewSeries {
     pub except: BTreeSet<LocalDate>,
     /// The name of the field that gives the end.
     pub end_field: &'static str,
+    /// The answers of every booking.
+    pub answers: GivenAnswers,
 }
 
 /// A series as it is shown.
@@ -78,7 +82,7 @@ impl Service {
             moving: None,
         };
         let blank = vec![one; MAX_OCCURRENCES];
-        let build = |view: &ReadView<'_>, _| prepare_series(view, wanted);
+        let build = |view: &ReadView<'_>, _| prepare_series(view, caller, wanted);
         let parts = ("occurrence", blank.as_slice());
         let proposed = self.propose_parts(caller, write, build, parts).await;
         let user = wanted.user.unwrap_or(caller.user);
@@ -96,12 +100,15 @@ impl Service {
             moving: None,
             for_guest: false,
         };
-        let read = self.read_local(|view| match prepare_series(view, wanted).ok()?.command {
-            Command::CreateSeries { occurrences, .. } => {
-                uses(view.store, view.now, view.format, &question, &occurrences).ok()
-            }
-            _ => None,
-        });
+        let read =
+            self.read_local(
+                |view| match prepare_series(view, caller, wanted).ok()?.command {
+                    Command::CreateSeries { occurrences, .. } => {
+                        uses(view.store, view.now, view.format, &question, &occurrences).ok()
+                    }
+                    _ => None,
+                },
+            );
         let uses = read.ok().and_then(|it| it.value).unwrap_or_default();
         // A series that does not fit is refused, which says more.
         if uses.iter().any(|it| it.cover == Cover::Excess) {
@@ -155,7 +162,11 @@ impl Service {
     }
 }
 
-fn prepare_series(view: &ReadView<'_>, wanted: &NewSeries) -> Result<PreparedCommand, Failure> {
+fn prepare_series(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    wanted: &NewSeries,
+) -> Result<PreparedCommand, Failure> {
     let desk = query::desk(view.store, wanted.desk).ok_or(Failure::NotFound("desk"))?;
     let space = query::space(view.store, desk.space).ok_or(Failure::NotFound("space"))?;
     let space = space.for_zone(query::zone_rules(view.store, &desk).as_ref());
@@ -175,6 +186,11 @@ fn prepare_series(view: &ReadView<'_>, wanted: &NewSeries) -> Result<PreparedCom
         let span = interval(starts_at, schedule.same_end(span, starts_at), "/ends_at")?;
         occurrences.push(super::placement::place_in(view.format, &schedule, span)?);
     }
+    let answers = resolve(
+        space.details.questions(),
+        &wanted.answers,
+        must_answer(caller, wanted.user, &space),
+    )?;
     let last = occurrences.last().map(|placement| placement.local.date);
     let part = |placement: &Placement| RequestedPart {
         desk: wanted.desk,
@@ -190,6 +206,7 @@ fn prepare_series(view: &ReadView<'_>, wanted: &NewSeries) -> Result<PreparedCom
             desk: wanted.desk,
             rule: wanted.pattern.between(first, last.unwrap_or(first)),
             occurrences,
+            answers: Added(Some(answers).filter(|it| !it.is_empty())),
         },
     })
 }

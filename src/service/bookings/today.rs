@@ -20,6 +20,7 @@ use super::{booking::shown, booking_list::Listed};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service,
     collation::{sorted_by_floor, sorted_by_name},
+    meetings::visitors::{self, ShownVisitor},
     spaces::{layout::WholeSpace, schedule::Schedule},
     text::Search,
 };
@@ -36,6 +37,8 @@ pub enum Attendance {
     Arrived,
     /// An offer from the waitlist that is not confirmed yet.
     Held,
+    /// It awaits approval.
+    Pending,
     NoShow,
     Ended,
 }
@@ -47,6 +50,8 @@ impl Attendance {
             Self::NoShow
         } else if booking.interval.ends() <= now {
             Self::Ended
+        } else if booking.is_pending() {
+            Self::Pending
         } else if booking.hold.is_some() {
             Self::Held
         } else if booking.checked_in_at.is_some() {
@@ -72,6 +77,8 @@ pub struct Today {
     pub bookings: Vec<Listed>,
     /// Whether these are all of them.
     pub complete: bool,
+    /// The visitors without a desk, in order of time.
+    pub visitors: Vec<ShownVisitor>,
 }
 
 #[derive(Debug, Clone)]
@@ -191,6 +198,10 @@ fn today(
         now: view.now,
         halls: halls(view, whole, &zones, day),
         bookings,
+        visitors: query::visitors_within(view.store, space.id, day)
+            .into_iter()
+            .filter_map(|it| visitors::shown(view, it))
+            .collect(),
         complete: has_all_no_shows && ids.len() <= BOOKINGS_MAX,
     })
 }

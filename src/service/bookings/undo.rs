@@ -79,6 +79,8 @@ impl Service {
             let info = NewInfo {
                 title: cancelled.title.clone(),
                 guest: cancelled.guest.clone().map(|guest| guest.person),
+                answers: Default::default(),
+                attendees: Default::default(),
             };
             return self.book_with(caller, write, wanted, &info).await;
         }

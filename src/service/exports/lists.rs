@@ -1,5 +1,9 @@
 //! The columns and rows of each export. Their headers are those that an import reads.
 
+use mesto_booking::meetings::{
+    attendee::Attendee,
+    question::{Answer, AnswerValue},
+};
 use std::collections::BTreeMap;
 
 use jiff::{Timestamp, Zoned, civil::Date, tz::TimeZone};
@@ -39,11 +43,11 @@ fn text(value: Option<impl ToString>) -> String {
 
 /// A file of one space does not name it, so that it can be imported into any. `last` is a column that only some files need; it
 /// comes after all others, so that they keep their positions.
-fn header(
+fn header<'a>(
     sheet: &mut Sheet,
-    headings: &[Heading<'_>],
+    headings: &[Heading<'a>],
     spaces: &[Space],
-    last: Option<Heading<'_>>,
+    last: impl IntoIterator<Item = Heading<'a>>,
 ) -> Result<(), Failure> {
     let space = (spaces.len() > 1).then_some(SPACE);
     sheet.header(&Vec::from_iter(
@@ -186,22 +190,25 @@ pub(super) fn bookings(
         ("title", 32),
         ("guest", 24),
     ];
-    let mut has_guest_email = false;
+    // These columns are there only if a booking fills them.
+    let mut is_used = [false; 3];
     for space in spaces {
-        let is_given = |view: &ReadView<'_>, booking: &Booking| {
-            let guest = query::booking_info(view.store, booking).guest;
-            guest.is_some_and(|guest| guest.person.email.is_some())
-        };
-        for_each_booking(service, (space, selection), is_given, |is_given| {
-            has_guest_email |= is_given;
+        for_each_booking(service, (space, selection), optional_cells, |cells| {
+            is_used
+                .iter_mut()
+                .zip(cells)
+                .for_each(|(is_used, cell)| *is_used |= !cell.is_empty());
             Ok(())
         })?;
     }
+    let optional = [("guest_email", 32), ("answers", 48), ("attendees", 48)]
+        .into_iter()
+        .zip(is_used);
     header(
         sheet,
         &headings,
         spaces,
-        has_guest_email.then_some(("guest_email", 32)),
+        optional.filter_map(|(heading, is_used)| is_used.then_some(heading)),
     )?;
     for space in spaces {
         let zone = time_zone(space)?;
@@ -209,28 +216,37 @@ pub(super) fn bookings(
             .read_local(|view| query::halls(view.store, space.id))?
             .value;
         let halls = BTreeMap::from_iter(halls.into_iter().map(|hall| (hall.id, hall)));
-        let read = |view: &ReadView<'_>, it: &Booking| (it.interval, names(view, it, &halls));
-        for_each_booking(service, (space, selection), read, |(interval, names)| {
-            let [email, name, hall, desk, title, guest, guest_email] = &names;
-            let [start, end] = [interval.starts(), interval.ends()].map(|at| zoned(at, &zone));
-            let cells = [
-                Text(email),
-                Text(name),
-                Text(hall),
-                Text(desk),
-                Time(&start),
-                Time(&end),
-                Text(title),
-                Text(guest),
-            ];
-            let guest_email = has_guest_email.then_some(Text(guest_email));
-            sheet.row(
-                cells
-                    .into_iter()
-                    .chain(slug(space, spaces))
-                    .chain(guest_email),
+        let read = |view: &ReadView<'_>, it: &Booking| {
+            (
+                it.interval,
+                names(view, it, &halls),
+                optional_cells(view, it),
             )
-        })?;
+        };
+        for_each_booking(
+            service,
+            (space, selection),
+            read,
+            |(interval, names, optional)| {
+                let [email, name, hall, desk, title, guest] = &names;
+                let [start, end] = [interval.starts(), interval.ends()].map(|at| zoned(at, &zone));
+                let cells = [
+                    Text(email),
+                    Text(name),
+                    Text(hall),
+                    Text(desk),
+                    Time(&start),
+                    Time(&end),
+                    Text(title),
+                    Text(guest),
+                ];
+                let optional = optional
+                    .iter()
+                    .zip(is_used)
+                    .filter_map(|(cell, is_used)| is_used.then_some(Text(cell)));
+                sheet.row(cells.into_iter().chain(slug(space, spaces)).chain(optional))
+            },
+        )?;
     }
     Ok(())
 }
@@ -272,7 +288,7 @@ fn for_each_booking<T>(
             let listed = page
                 .items
                 .iter()
-                .filter(|it| it.hold.is_none() && it.interval.starts() >= from);
+                .filter(|it| it.hold.is_none() && !it.is_pending() && it.interval.starts() >= from);
             Vec::from_iter(listed.map(|it| read(view, it)))
         })?;
         rows.value.into_iter().try_for_each(&mut visit)?;
@@ -282,7 +298,7 @@ fn for_each_booking<T>(
     }
 }
 
-fn names(view: &ReadView<'_>, booking: &Booking, halls: &BTreeMap<HallId, Hall>) -> [String; 7] {
+fn names(view: &ReadView<'_>, booking: &Booking, halls: &BTreeMap<HallId, Hall>) -> [String; 6] {
     let user = query::user(view.store, booking.user);
     let (email, name) = user
         .map(|it| (it.email, it.display_name))
@@ -298,7 +314,33 @@ fn names(view: &ReadView<'_>, booking: &Booking, halls: &BTreeMap<HallId, Hall>)
         text(desk.map(|desk| desk.label)),
         text(info.title),
         text(guest.as_ref().map(|it| it.name.as_str()).or(unnamed)),
-        text(guest.and_then(|guest| guest.email)),
+    ]
+}
+
+/// A booking's guest address, answers and attendees.
+fn optional_cells(view: &ReadView<'_>, booking: &Booking) -> [String; 3] {
+    let info = query::booking_info(view.store, booking);
+    let answer = |it: &Answer| match &it.value {
+        AnswerValue::Text(text) => format!("{}: {text}", it.label),
+        AnswerValue::Number(number) => format!("{}: {number}", it.label),
+        AnswerValue::Checkbox(is_ticked) => {
+            format!("{}: {}", it.label, if *is_ticked { "yes" } else { "no" })
+        }
+    };
+    let attendees = query::attendees(view.store, booking)
+        .into_iter()
+        .filter(Attendee::is_invited);
+    let attendees = attendees.map(|it| {
+        it.person
+            .email
+            .as_ref()
+            .map_or(it.person.label(), |email| email.as_str())
+            .to_owned()
+    });
+    [
+        text(info.guest.and_then(|guest| guest.person.email)),
+        Vec::from_iter(info.answers.0.iter().flatten().map(answer)).join("; "),
+        Vec::from_iter(attendees).join("; "),
     ]
 }
 

@@ -30,6 +30,8 @@ pub enum EmailKind {
     Registration,
     /// The notice to an address that an account has left. It has no token.
     AddressChanged,
+    /// The link that confirms a request for a room, and manages it afterwards.
+    RoomRequest,
 }
 
 impl EmailKind {
@@ -37,6 +39,7 @@ impl EmailKind {
     pub(super) const fn ttl_ms(self) -> u64 {
         match self {
             Self::PasswordReset => Purpose::PasswordReset.ttl_ms(),
+            Self::RoomRequest => crate::meetings::public_requests::CONFIRM_WITHIN_MS,
             Self::Invitation => Purpose::Invitation.ttl_ms(),
             _ => Purpose::EmailVerification.ttl_ms(),
         }
@@ -79,6 +82,7 @@ impl TokenEmail {
                     format!("/register?invite={token}&email={to}"),
                 )
             }
+            EmailKind::RoomRequest => ("room-request", with_token("/requests/confirm")),
             EmailKind::AddressChanged => ("address-changed", "/sign-in".to_owned()),
         };
         self.render_link(id, public_url, &path, &[])

@@ -4,12 +4,14 @@ use std::iter;
 
 use mesto_booking::{
     Actor, Instant, Interval,
+    accounts::account::User,
     bookings::booking::Booking,
     ids::{BookingId, EmailId, SpaceId, UserId, WaitId},
     ledger::{EndOfWait, Event, EventKind},
     mail::{
         FailedEmail, MAX_AGE_MS, Notification, Subject, Topic, invitee, notification_of_any_age,
     },
+    meetings::{approval::Approval, attendee::Attendee},
     memberships::balance,
     query,
     settings::Language,
@@ -17,12 +19,12 @@ use mesto_booking::{
     text,
 };
 
-use super::{BookingEmail, Email, TokenEmail, membership::MembershipEmail};
+use super::{BookingEmail, Email, TokenEmail, link_email::LinkEmail};
 use crate::{
     Context, Failure, ReadView, Service,
     accounts::sessions::Secret,
     bookings::{
-        feeds::{event_of, untitled_event_of},
+        feeds::{attendees_event_of, event_of, untitled_event_of},
         ical,
     },
 };
@@ -71,7 +73,7 @@ pub(super) enum Content {
     Booking(Box<BookingEmail>),
     /// Its token is issued when it is sent, because the ledger holds no secret.
     Invitation(text::Email, Language),
-    Membership(Box<MembershipEmail>),
+    Link(Box<LinkEmail>),
 }
 
 #[derive(Debug)]
@@ -100,7 +102,7 @@ impl DueEmail {
         let (to, language) = match &self.content {
             Content::Booking(content) => return Ok(content.render(&service.brand())),
             Content::Invitation(to, language) => (to.clone(), *language),
-            Content::Membership(it) => (it.to.clone(), it.language),
+            Content::Link(it) => (it.to.clone(), it.language),
         };
         let mut content = TokenEmail {
             to,
@@ -112,7 +114,7 @@ impl DueEmail {
             token: Secret::new(String::new()),
             brand: service.brand(),
         };
-        if let Content::Membership(it) = &self.content {
+        if let Content::Link(it) = &self.content {
             return Ok(it.render(&content, &origin.public_url));
         }
         let invitee = || service.read_local(|view| query::user(view.store, self.user));
@@ -261,14 +263,14 @@ fn recipient(view: &ReadView<'_>, id: EmailId) -> Option<Recipient> {
 
 /// The invitation, or the email about a membership, that an event calls for.
 fn about_account(view: &ReadView<'_>, event: &Event) -> Option<DueEmail> {
-    if let Some(email) = MembershipEmail::of(view, event) {
+    if let Some(email) = LinkEmail::of(view, event) {
         return Some(DueEmail {
             id: EmailId::assigned(event.index, event.ordinal),
             user: email.user,
             is_verified: email.is_verified,
             to: email.to.to_string(),
             at: event.at,
-            content: Content::Membership(Box::new(email)),
+            content: Content::Link(Box::new(email)),
         });
     }
     let user = invitee(view.store, event)?;
@@ -287,7 +289,7 @@ fn about_account(view: &ReadView<'_>, event: &Event) -> Option<DueEmail> {
     })
 }
 
-/// The guest, if the event is about an email to one; else the user.
+/// The guest or outsider, if the event is about an email to one; else the user.
 fn recipient_of(view: &ReadView<'_>, event: &Event, user: UserId) -> Option<Recipient> {
     if let EventKind::GuestEmailDue { booking, .. } = event.kind {
         let booking = query::booking(view.store, booking)?;
@@ -295,6 +297,12 @@ fn recipient_of(view: &ReadView<'_>, event: &Event, user: UserId) -> Option<Reci
         return Some(Recipient {
             is_verified: false,
             address: guest.person.email?.to_string(),
+        });
+    }
+    if let Some(outsider) = attendee_of(view, event).filter(|it| it.user.is_none()) {
+        return Some(Recipient {
+            is_verified: false,
+            address: outsider.person.email?.to_string(),
         });
     }
     let user = query::user(view.store, user)?;
@@ -312,13 +320,16 @@ fn due_email(
     origin: &Origin,
     cluster: &str,
 ) -> Option<DueEmail> {
-    let user = query::user(view.store, notification.user)?;
+    let name = query::user(view.store, notification.user).and_then(|it| it.display_name);
     let Recipient {
         address,
         is_verified,
     } = recipient_of(view, event, notification.user)?;
     let about = match notification.subject {
-        Subject::Booking(booking) => about_booking(view, event, booking, notification.topic)?,
+        Subject::Booking(booking) => match attendee_of(view, event) {
+            Some(attendee) => about_meeting(view, booking, &attendee, is_verified)?,
+            None => about_booking(view, event, booking, notification.topic)?,
+        },
         Subject::Wait(wait) => about_wait(view, wait)?,
     };
     let space = query::space(view.store, about.space)?;
@@ -337,6 +348,8 @@ fn due_email(
             ),
             to: address,
             to_guest,
+            to_attendee: matches!(event.kind, EventKind::AttendeeEmailDue { .. }),
+            approval: about.approval,
             title: about.title,
             guest: about.guest,
             is_for_guest: about.is_for_guest,
@@ -344,10 +357,7 @@ fn due_email(
             has_overage: about.has_overage,
             organiser: about.organiser,
             // A person who registers another's address must not be able to send them text through the name.
-            name: user
-                .display_name
-                .filter(|_| is_verified)
-                .map(|name| name.to_string()),
+            name: name.filter(|_| is_verified).map(|name| name.to_string()),
             language: preferences
                 .language
                 .unwrap_or_else(|| query::settings(view.store).language),
@@ -403,6 +413,7 @@ struct About {
     is_for_guest: bool,
     is_guest_uninformed: bool,
     has_overage: bool,
+    approval: Option<Approval>,
     organiser: Option<String>,
     /// The booking as an event of a calendar, where it is about one.
     event: Option<ical::Event>,
@@ -424,8 +435,10 @@ fn about_booking(
     };
     // An email may be written long after its event. The deadline is that of the booking as it is now.
     let is_as_described = (booking.desk, booking.interval) == (desk, interval);
-    let is_awaited =
-        booking.is_active() && booking.checked_in_at.is_none() && booking.hold.is_none();
+    let is_awaited = booking.is_active()
+        && booking.checked_in_at.is_none()
+        && booking.hold.is_none()
+        && !booking.is_pending();
     let check_in = booking
         .check_in
         .filter(|_| is_as_described && is_awaited && !is_removal(topic));
@@ -445,9 +458,11 @@ fn about_booking(
         event_of(view, &booking)
     } else {
         (details.title, details.guest) = (None, None);
-        details
-            .notice
-            .take_if(|_| is_to_guest(event) || event.actor == Actor::Member(booking.user));
+        // The reason for declining a request is by staff.
+        let is_declined = booking.approval.0 == Some(Approval::Declined);
+        details.notice.take_if(|_| {
+            !is_declined && (is_to_guest(event) || event.actor == Actor::Member(booking.user))
+        });
         untitled_event_of(view, &booking)
     };
     let shown = calendar_event(view, event, &booking, topic, current);
@@ -463,12 +478,63 @@ fn about_booking(
         guest: details.guest.map(|guest| guest.person.name.into()),
         is_for_guest: details.booking.is_guest(),
         is_guest_uninformed,
+        approval: booking.approval.0,
         has_overage: is_as_described
             && !is_removal(topic)
             && !is_to_guest(event)
             && balance::has_overage(view.store, &booking),
         organiser: organiser_of(view, &booking).filter(|_| topic == Topic::Booked),
         event: shown,
+    })
+}
+
+/// A meeting as it is now, for an attendee. Only a member with a verified address gets the title and the organiser's name. Anybody else
+/// may be a stranger, and learns the organiser's address if that is verified.
+fn about_meeting(
+    view: &ReadView<'_>,
+    booking: BookingId,
+    attendee: &Attendee,
+    is_verified: bool,
+) -> Option<About> {
+    let booking = query::booking(view.store, booking)?;
+    let (desk, organiser) = (
+        query::desk(view.store, booking.desk)?,
+        query::user(view.store, booking.user),
+    );
+    let mut event = if is_verified {
+        attendees_event_of(view, &booking)
+    } else {
+        untitled_event_of(view, &booking)
+    };
+    if !attendee.is_invited() {
+        event.status = ical::Status::Cancelled;
+    }
+    let name_of = |it: User| {
+        if is_verified {
+            Some(it.name().to_owned())
+        } else {
+            it.email_verified_at.and(it.email).map(String::from)
+        }
+    };
+    Some(About {
+        space: desk.space,
+        place: desk.label.to_string(),
+        kind: desk.kind(),
+        hall: query::hall(view.store, desk.hall)?.name.to_string(),
+        interval: booking.interval,
+        check_in_by: None,
+        notice: None,
+        title: query::booking_info(view.store, &booking)
+            .title
+            .filter(|_| is_verified)
+            .map(String::from),
+        guest: None,
+        is_for_guest: false,
+        is_guest_uninformed: false,
+        has_overage: false,
+        approval: booking.approval.0,
+        organiser: organiser.filter(|it| it.email.is_some()).and_then(name_of),
+        event: Some(event),
     })
 }
 
@@ -497,7 +563,15 @@ fn calendar_event(
         return Some(current);
     }
     is_removal_pending(view, booking).then(|| ical::Event {
-        status: ical::Status::Confirmed,
+        status: if booking
+            .approval
+            .0
+            .is_some_and(|it| it != Approval::Approved)
+        {
+            ical::Status::Tentative
+        } else {
+            ical::Status::Confirmed
+        },
         sequence: current.sequence - 1,
         changed_at: event.at,
         ..current
@@ -519,7 +593,7 @@ fn may_quote(view: &ReadView<'_>, event: &Event, booking: &Booking) -> bool {
 }
 
 /// Whether a text seems to hold a link, an address or a phone number.
-fn has_contact(text: &str) -> bool {
+pub(super) fn has_contact(text: &str) -> bool {
     let mut after_dots = text.split(['.', '。', '．']).skip(1);
     after_dots.any(|rest| rest.starts_with(char::is_alphabetic))
         || text.contains('@')
@@ -527,7 +601,19 @@ fn has_contact(text: &str) -> bool {
 }
 
 fn is_to_guest(event: &Event) -> bool {
-    matches!(event.kind, EventKind::GuestEmailDue { .. })
+    matches!(
+        event.kind,
+        EventKind::GuestEmailDue { .. } | EventKind::AttendeeEmailDue { .. }
+    )
+}
+
+fn attendee_of(view: &ReadView<'_>, event: &Event) -> Option<Attendee> {
+    match event.kind {
+        EventKind::AttendeeEmailDue {
+            booking, number, ..
+        } => query::attendee(view.store, booking, number),
+        _ => None,
+    }
 }
 
 fn is_removal(topic: Topic) -> bool {
@@ -544,7 +630,10 @@ fn is_removal_pending(view: &ReadView<'_>, booking: &Booking) -> bool {
     let removal = pages
         .flatten()
         .map(|record| record.event)
-        .filter(|event| event.kind.booking() == Some(booking.id))
+        .filter(|event| {
+            event.kind.booking() == Some(booking.id)
+                && !matches!(event.kind, EventKind::AttendeeEmailDue { .. })
+        })
         .filter_map(|event| notification_of_any_age(view.store, &event, view.now))
         .find(|notification| is_removal(notification.topic));
     removal.is_some_and(|Notification { email, .. }| {
@@ -582,6 +671,7 @@ fn about_wait(view: &ReadView<'_>, wait: WaitId) -> Option<About> {
         is_for_guest: false,
         is_guest_uninformed: false,
         has_overage: false,
+        approval: None,
         organiser: None,
         event: None,
     })

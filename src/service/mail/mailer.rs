@@ -434,7 +434,7 @@ impl Mailer {
     /// Makes one attempt. If `may_detach`, a slow one continues in the background and `None` is returned.
     async fn send(&self, term: &mut Term, email: DueEmail, may_detach: bool) -> Option<Tried> {
         let transport = Arc::clone(match email.content {
-            Content::Booking(_) | Content::Membership(_) => &self.transport,
+            Content::Booking(_) | Content::Link(_) => &self.transport,
             Content::Invitation(..) => &self.token_transport,
         });
         let (service, origin, due) = (

@@ -4,6 +4,7 @@
 //! of the node that served the request, and no request waits for a transport. An email is retried until its token expires. Attempts
 //! run side by side, so that one failing or slow email holds up no other.
 
+use super::EmailKind;
 use std::{
     collections::{BTreeMap, VecDeque},
     sync::{
@@ -28,6 +29,8 @@ const OUTAGE_WAIT_MAX: Duration = Duration::from_secs(30);
 const WAIT_MAX: Duration = Duration::from_secs(600);
 /// The most emails that wait for a retry; more push out the oldest.
 const RETRIES_MAX: usize = 256;
+/// The most emails of public requests that wait, and after how many retries of any kind they get none.
+const REQUESTS_MAX: usize = 32;
 const CONNECTIONS_MAX: usize = 8;
 /// An attempt counts as a sign of an outage after this time.
 const SILENCE: Duration = Duration::from_secs(20);
@@ -44,6 +47,7 @@ pub struct QueueStatus {
 /// An email that has left the queue, and is not sent yet.
 struct Pending {
     email: Email,
+    is_request: bool,
     expires_at: Instant,
     retry_at: Instant,
     wait: Duration,
@@ -53,6 +57,8 @@ struct Pending {
 #[derive(Debug)]
 pub struct MailQueue {
     emails: Mutex<VecDeque<TokenEmail>>,
+    /// The emails of requests from the public wait apart and go last, so that they hold up no password reset.
+    requests: Mutex<VecDeque<TokenEmail>>,
     capacity: AtomicUsize,
     pushed: Notify,
     /// Without the emails that are still in the queue.
@@ -69,6 +75,7 @@ impl MailQueue {
     pub fn new(capacity: usize) -> Self {
         Self {
             emails: Mutex::default(),
+            requests: Mutex::default(),
             capacity: capacity.into(),
             pushed: Notify::new(),
             status: Mutex::default(),
@@ -77,7 +84,7 @@ impl MailQueue {
 
     pub fn status(&self) -> QueueStatus {
         let mut status = *self.status.lock();
-        status.waiting += self.emails.lock().len();
+        status.waiting += self.emails.lock().len() + self.requests.lock().len();
         status
     }
 
@@ -97,10 +104,17 @@ impl MailQueue {
         self.emails.lock().len() < self.capacity()
     }
 
+    pub fn has_room_for_request(&self) -> bool {
+        self.requests.lock().len() < REQUESTS_MAX
+    }
+
     /// Queues an email without waiting, or drops it if the queue is full.
     pub fn push(&self, email: TokenEmail) -> Result<(), QueueFull> {
-        let mut emails = self.emails.lock();
-        if emails.len() >= self.capacity() {
+        let (mut emails, capacity) = match email.purpose {
+            EmailKind::RoomRequest if !self.is_off() => (self.requests.lock(), REQUESTS_MAX),
+            _ => (self.emails.lock(), self.capacity()),
+        };
+        if emails.len() >= capacity {
             return Err(QueueFull);
         }
         emails.push_back(email);
@@ -110,7 +124,8 @@ impl MailQueue {
 
     /// Removes the oldest email.
     pub fn take(&self) -> Option<TokenEmail> {
-        self.emails.lock().pop_front()
+        let first = self.emails.lock().pop_front();
+        first.or_else(|| self.requests.lock().pop_front())
     }
 
     /// Removes all emails to this address, and returns the newest.
@@ -161,7 +176,8 @@ impl MailQueue {
             let requested = retries.iter().map(|it| it.email.at);
             let oldest = requested.chain(began.values().map(|(_, at)| *at)).min();
             self.publish(waiting, &health, oldest);
-            let is_idle = waiting == 0 && self.emails.lock().is_empty();
+            let is_idle =
+                waiting == 0 && self.emails.lock().is_empty() && self.requests.lock().is_empty();
             let (result, mut pending) = tokio::select! {
                 Some(ended) = sending.next() => ended,
                 () = self.pushed.notified() => continue,
@@ -179,6 +195,8 @@ impl MailQueue {
             pending.wait = longest.min(pending.wait * 2);
             if error.trouble().is_final() {
                 self.give_up(error, "it was refused");
+            } else if pending.is_request && retries.len() >= REQUESTS_MAX {
+                self.give_up(error, "too many wait for a retry");
             } else if pending.retry_at >= pending.expires_at {
                 self.give_up(error, "its link has expired");
             } else {
@@ -223,6 +241,7 @@ impl Pending {
         let now = Instant::now();
         Self {
             email: email.render(public_url),
+            is_request: email.purpose == EmailKind::RoomRequest,
             expires_at: now + Duration::from_millis(email.purpose.ttl_ms()),
             retry_at: now,
             wait: FIRST_WAIT,

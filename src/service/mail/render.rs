@@ -4,8 +4,8 @@
 
 use maud::html;
 use mesto_booking::{
-    Instant, Interval, mail::Topic, settings::Language, spaces::calendar::LocalDate,
-    spaces::layout::DeskKind, text::TimeZoneName,
+    Instant, Interval, mail::Topic, meetings::approval::Approval, settings::Language,
+    spaces::calendar::LocalDate, spaces::layout::DeskKind, text::TimeZoneName,
 };
 
 use super::{Brand, Email, i18n::Texts};
@@ -22,6 +22,10 @@ pub struct BookingEmail {
     pub to: String,
     /// Whether the recipient is the booking's guest.
     pub to_guest: bool,
+    /// Whether the recipient is invited to it.
+    pub to_attendee: bool,
+    /// The approval of the booking when the email is written.
+    pub approval: Option<Approval>,
     /// Whether the booking is for a guest.
     pub is_for_guest: bool,
     /// The name of that guest.
@@ -73,7 +77,9 @@ impl BookingEmail {
         let of_kind = |id: &str| texts.format(id, [("kind", self.kind.name().into())]);
         let title = of_kind(&format!("{topic}-subject"));
         let summary = of_kind(&format!("{topic}{variant}"));
-        let footer = if self.to_guest {
+        let footer = if self.to_attendee {
+            "footer-to-attendee"
+        } else if self.to_guest {
             "footer-to-guest"
         } else {
             "footer"
@@ -90,6 +96,11 @@ impl BookingEmail {
                 "row-note",
                 self.is_guest_uninformed
                     .then(|| texts.get("guest-not-emailed")),
+            ),
+            (
+                "row-note",
+                (self.to_attendee && self.approval.is_some_and(Approval::is_pending))
+                    .then(|| texts.get("meeting-pending")),
             ),
             ("row-organiser", self.organiser.clone()),
             ("row-desk", Some(place)),
@@ -147,7 +158,15 @@ impl BookingEmail {
             (.., true) => "-by-another",
             _ => "",
         };
+        let is_request = self.approval.is_some_and(|it| it != Approval::Approved);
         match self.topic {
+            Topic::Booked if self.to_attendee => ("meeting-invited", ""),
+            Topic::Changed if self.to_attendee => ("meeting-changed", ""),
+            _ if self.to_attendee => ("meeting-cancelled", ""),
+            Topic::Booked | Topic::Changed | Topic::Promoted if is_request => ("requested", ""),
+            Topic::Booked if self.approval == Some(Approval::Approved) => ("approved", ""),
+            Topic::Cancelled if self.approval == Some(Approval::Declined) => ("declined", ""),
+            Topic::Cancelled if self.approval == Some(Approval::Expired) => ("request-expired", ""),
             Topic::Booked => ("booked", actor),
             Topic::Changed => ("changed", actor),
             Topic::Cancelled => ("cancelled", actor),
@@ -184,7 +203,7 @@ impl Texts {
 /// The iCalendar attachment and its method.
 fn attachment(email: &BookingEmail, event: &Event) -> (String, &'static str) {
     let method = match event.status {
-        Status::Confirmed => Method::Request,
+        Status::Tentative | Status::Confirmed => Method::Request,
         Status::Cancelled => Method::Cancel,
     };
     let calendar = Calendar {
@@ -203,15 +222,18 @@ fn attachment(email: &BookingEmail, event: &Event) -> (String, &'static str) {
 
 /// In the space's local time: `3 March 2026, 10:00–12:00 (Europe/Moscow)`.
 fn when(email: &BookingEmail) -> String {
-    let date = |day| Texts::of(email.language).date(day);
+    when_in(email.language, email.interval, &email.time_zone)
+}
+
+pub(super) fn when_in(language: Language, interval: Interval, zone: &TimeZoneName) -> String {
+    let date = |day| Texts::of(language).date(day);
     let format = IntervalFormat {
         first_date: Some(&date),
         date: &date,
         time: &time,
         dash: "–",
     };
-    let zone = &email.time_zone;
-    format!("{} ({zone})", format.show(email.interval, zone))
+    format!("{} ({zone})", format.show(interval, zone))
 }
 
 /// As [`when`], for one moment.
@@ -275,6 +297,8 @@ mod tests {
                 parties: None,
             }),
             from: "mesto@example.com".to_owned(),
+            approval: None,
+            to_attendee: false,
         }
     }
 

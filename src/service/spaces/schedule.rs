@@ -286,6 +286,12 @@ impl<'a> Schedule<'a> {
             .unwrap_or_else(|| starts_at.plus_ms(span.length_ms()))
     }
 
+    /// The space, with the rules of the zone that the schedule is for.
+    #[must_use]
+    pub const fn space(&self) -> &Space {
+        self.space
+    }
+
     /// Places an interval on the grid. Returns `None` if it lies beyond the calendar.
     #[must_use]
     pub fn place(&self, interval: Interval) -> Option<Placement> {

@@ -56,9 +56,32 @@ pub enum Setting {
     RunningSlot,
     /// The rule `charge_no_shows`, likewise.
     ChargeNoShows,
+    /// The rules `approval`, `public_requests` and `questions`, likewise.
+    Approval,
+    PublicRequests,
+    Questions,
     /// Whether it takes bookings at all.
     Open,
     Visibility,
+}
+
+impl Setting {
+    /// Copies this setting from the present details.
+    pub fn keep(self, details: &mut SpaceDetails, present: &SpaceDetails) {
+        let (rules, old) = (&mut details.rules, present.rules);
+        match self {
+            Self::SlotMinutes => details.slot_minutes = present.slot_minutes,
+            Self::Closures => details.closures.clone_from(&present.closures),
+            Self::Rules => (*rules, details.questions) = (old, present.questions.clone()),
+            Self::RunningSlot => rules.book_running_slot = old.book_running_slot,
+            Self::ChargeNoShows => rules.charge_no_shows = old.charge_no_shows,
+            Self::Approval => rules.approval = old.approval,
+            Self::PublicRequests => rules.public_requests = old.public_requests,
+            Self::Questions => details.questions.clone_from(&present.questions),
+            Self::Open => details.open = present.open,
+            Self::Visibility => details.visibility = present.visibility,
+        }
+    }
 }
 
 /// A hall as it should be.
@@ -95,19 +118,7 @@ impl SpacePlan {
             return details;
         };
         for setting in &self.left_out {
-            match setting {
-                Setting::SlotMinutes => details.slot_minutes = present.slot_minutes,
-                Setting::Closures => details.closures.clone_from(&present.closures),
-                Setting::Rules => details.rules = present.rules,
-                Setting::RunningSlot => {
-                    details.rules.book_running_slot = present.rules.book_running_slot;
-                }
-                Setting::ChargeNoShows => {
-                    details.rules.charge_no_shows = present.rules.charge_no_shows;
-                }
-                Setting::Open => details.open = present.open,
-                Setting::Visibility => details.visibility = present.visibility,
-            }
+            setting.keep(&mut details, present);
         }
         details
     }

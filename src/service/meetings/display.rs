@@ -1,0 +1,245 @@
+//! The screen of a display, and its buttons.
+
+use mesto_booking::{
+    Actor, Instant, Interval,
+    bookings::booking::Booking,
+    ids::{BookingId, DeskId},
+    instant::DAY_MS,
+    meetings::{
+        MeetingCommand,
+        device::{Device, DeviceAction, DeviceKind, EARLY_ENTRY_MS, MAX_BOOKED_AT_DISPLAY_MS},
+    },
+    query,
+    spaces::layout::{Desk, DeskKind},
+    text::{Name, TimeZoneName, Title},
+};
+
+use super::public_requests::is_free;
+use crate::{
+    Failure, Indexed, ReadView, Service, Write,
+    bookings::{
+        placement::{for_move, place_on, space_at},
+        running::Running,
+    },
+    collation::sort_by_name,
+    spaces::schedule::Schedule,
+};
+
+/// The most rooms of a lobby's display.
+const ROOMS_MAX: usize = 64;
+
+#[derive(Debug, Clone)]
+pub struct Screen {
+    pub space: Name,
+    pub time_zone: TimeZoneName,
+    pub now: Instant,
+    pub rooms: Vec<RoomNow>,
+}
+
+#[derive(Debug, Clone)]
+pub struct RoomNow {
+    pub desk: Desk,
+    /// Whether it is open, in service and not blocked now.
+    pub is_in_use: bool,
+    /// The running meeting and the later ones of today.
+    pub meetings: Vec<Meeting>,
+    /// The buttons; a lobby's display has none.
+    pub actions: Vec<Action>,
+}
+
+#[derive(Debug, Clone)]
+pub struct Meeting {
+    pub interval: Interval,
+    /// `None` also where the display hides titles, or the booking is pending.
+    pub title: Option<Title>,
+    pub is_checked_in: bool,
+}
+
+/// A button of a display. Each names the end that the meeting would have.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Action {
+    CheckIn(BookingId),
+    Book(DeskId, Instant),
+    Extend(BookingId, Instant),
+    End(BookingId, Instant),
+}
+
+impl Service {
+    /// The screen of a display that has just been [authenticated](Self::authenticate_device).
+    pub fn screen(&self, display: &Device) -> Result<Indexed<Screen>, Failure> {
+        if display.settings.kind != DeviceKind::Display {
+            return Err(Failure::Unauthenticated);
+        }
+        let read = self.read_local(|view| {
+            let whole = self
+                .whole_space(view, display.settings.space)
+                .ok_or(Failure::NotFound("space"))?;
+            let is_shown = |it: &&Desk| {
+                display.settings.desks.contains(&it.id)
+                    || display.covers(it.id) && it.kind() == DeskKind::Room
+            };
+            let mut desks = Vec::from_iter(
+                whole
+                    .halls
+                    .iter()
+                    .flat_map(|(_, desks)| desks)
+                    .filter(is_shown),
+            );
+            sort_by_name(&mut desks, |it| it.label.as_str());
+            let rooms = desks
+                .into_iter()
+                .take(ROOMS_MAX)
+                .map(|it| room(view, display, it))
+                .collect::<Result<_, _>>()?;
+            let details = &whole.space.details;
+            Ok(Screen {
+                space: details.name.clone(),
+                time_zone: details.time_zone.clone(),
+                now: view.now,
+                rooms,
+            })
+        });
+        read?.transpose()
+    }
+
+    /// Presses a button of a display.
+    pub async fn press(
+        &self,
+        display: &Device,
+        write: &Write,
+        action: Action,
+    ) -> Result<u64, Failure> {
+        let prepare = || async {
+            let action = self
+                .read_local(|view| command(view, display, action))?
+                .value?;
+            Ok((
+                MeetingCommand::AtDevice {
+                    token: display.token,
+                    action,
+                }
+                .into(),
+                (),
+            ))
+        };
+        Ok(self
+            .propose_by_schedule(Actor::System, write, prepare)
+            .await
+            .decided?
+            .index)
+    }
+}
+
+fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, Failure> {
+    let space = space_at(view, desk.id)?;
+    let (schedule, rules) = (Schedule::of(&space)?, space.details.rules);
+    let midnight = schedule
+        .date_of(view.now)
+        .and_then(|it| schedule.day(it))
+        .map_or(view.now.plus_ms(DAY_MS), Interval::ends);
+    let rest = Interval::new(view.now, midnight).map_err(|_| Failure::NotFound("day"))?;
+    let taken = query::desk_occupied(view.store, desk, rest);
+    let bookings = Vec::from_iter(
+        taken
+            .iter()
+            .filter_map(|it| query::booking(view.store, it.booking)),
+    );
+    let slot = schedule.slot_at(view.now);
+    let is_in_use = space.details.open
+        && desk.active
+        && slot.is_some_and(|it| !query::is_blocked(view.store, desk, it));
+    let may_add = |slot: &Interval| rules.approval.0.is_none() && is_free(view, desk, *slot, 0);
+
+    let mut actions = Vec::new();
+    let is_due = |it: &&Booking| {
+        let opens = it.check_in.map_or(
+            it.interval.starts().minus_ms(EARLY_ENTRY_MS),
+            Interval::starts,
+        );
+        it.checked_in_at.is_none() && !it.is_pending() && opens <= view.now
+    };
+    actions.extend(
+        bookings
+            .iter()
+            .find(is_due)
+            .map(|it| Action::CheckIn(it.id)),
+    );
+    if let Some(booking) = bookings.first().filter(|it| it.is_running(view.now)) {
+        let later = schedule
+            .slot_at(booking.interval.ends())
+            .filter(may_add)
+            .filter(|_| booking.approval.0.is_none());
+        actions.extend(later.map(|it| Action::Extend(booking.id, it.ends())));
+        actions.extend(
+            Running::of(view, booking)
+                .and_then(|it| it.early_end)
+                .map(|at| Action::End(booking.id, at)),
+        );
+    } else if is_in_use && !query::is_kept_for_teams(view.store, desk) {
+        let slots = std::iter::successors(slot, |it| schedule.slot_at(it.ends()));
+        let slots = slots
+            .take_while(|it| may_add(it) && is_free(view, desk, *it, rules.buffer_minutes))
+            .zip(1u16..);
+        let fits = |(it, count): &(Interval, u16)| {
+            (*count == 1 || it.ends().ms_since(view.now) <= MAX_BOOKED_AT_DISPLAY_MS)
+                && rules.longest_slots.is_none_or(|max| *count <= max)
+        };
+        let ends = slots
+            .take_while(fits)
+            .filter(|(_, count)| Some(*count) >= rules.shortest_slots);
+        actions.extend(ends.map(|(it, _)| Action::Book(desk.id, it.ends())));
+    }
+    actions.retain(|_| display.settings.desks.contains(&desk.id));
+    let meeting = |it: &Booking| Meeting {
+        interval: it.interval,
+        title: query::booking_info(view.store, it)
+            .title
+            .filter(|_| display.settings.shows_titles && !it.is_pending()),
+        is_checked_in: it.checked_in_at.is_some(),
+    };
+    Ok(RoomNow {
+        desk: desk.clone(),
+        is_in_use,
+        meetings: bookings.iter().map(meeting).collect(),
+        actions,
+    })
+}
+
+fn command(view: &ReadView<'_>, display: &Device, action: Action) -> Result<DeviceAction, Failure> {
+    let own = |id| {
+        query::booking(view.store, id)
+            .filter(|it| display.settings.desks.contains(&it.desk))
+            .ok_or(Failure::NotFound("booking"))
+    };
+    Ok(match action {
+        Action::CheckIn(booking) => DeviceAction::CheckIn { booking },
+        Action::Book(desk, _) if !display.settings.desks.contains(&desk) => {
+            return Err(Failure::NotFound("desk"));
+        }
+        Action::Book(desk, ends_at) => {
+            let placement = place_on(view, desk, |it| {
+                (
+                    it.slot_at(view.now).map_or(view.now, Interval::starts),
+                    ends_at,
+                )
+            })?;
+            DeviceAction::BookNow { desk, placement }
+        }
+        Action::Extend(booking, ends_at) => {
+            let old = own(booking)?;
+            let placement = place_on(view, old.desk, |_| (old.interval.starts(), ends_at))?;
+            DeviceAction::Extend {
+                booking,
+                placement: for_move(view, &old, old.desk, placement)?,
+                placed_from: old.version,
+            }
+        }
+        Action::End(booking, _) => {
+            let old = own(booking)?;
+            let ends_at = Running::of(view, &old)
+                .and_then(|it| it.early_end)
+                .unwrap_or(old.interval.ends());
+            DeviceAction::End { booking, ends_at }
+        }
+    })
+}

@@ -1,0 +1,81 @@
+//! A door or Wi-Fi portal asks whether a person may come in.
+
+use mesto_booking::{
+    Actor, Interval,
+    meetings::{
+        MeetingCommand,
+        device::{Device, DeviceAction, DeviceKind},
+    },
+    query,
+    spaces::layout::Desk,
+    text::Email,
+};
+
+use crate::{
+    Context, Failure, Indexed, ReadView, Service, Write, bookings::placement::space_at,
+    spaces::schedule::Schedule,
+};
+
+impl Service {
+    /// Whether the person with this address may come in now; if so, their bookings are checked in. The door has just been
+    /// [authenticated](Self::authenticate_device), so this node's state is the newest.
+    ///
+    /// # Errors
+    /// Fails if the device is not a door of this space, which is named by id or slug.
+    pub async fn enter(
+        &self,
+        context: &Context,
+        door: &Device,
+        space: &str,
+        email: &Email,
+    ) -> Result<Indexed<bool>, Failure> {
+        let read = self.read_local(|view| {
+            if door.settings.kind != DeviceKind::Door
+                || query::space_id(view.store, space) != Some(door.settings.space)
+            {
+                return Err(Failure::Forbidden);
+            }
+            let rights = query::entry(view.store, view.now, door, email);
+            let is_allowed = !rights.bookings.is_empty()
+                || !rights.attended.is_empty()
+                || rights.assigned.iter().any(|it| is_open(view, it));
+            let is_awaited = rights.bookings.iter().any(|it| it.checked_in_at.is_none())
+                || rights
+                    .attended
+                    .iter()
+                    .any(|(_, it)| it.user.is_none() && it.arrived_at.is_none());
+            Ok((is_allowed, is_awaited))
+        });
+        let Indexed {
+            value: (is_allowed, is_awaited),
+            mut index,
+        } = read?.transpose()?;
+        if is_awaited {
+            let command = MeetingCommand::AtDevice {
+                token: door.token,
+                action: DeviceAction::Enter {
+                    email: email.clone(),
+                },
+            };
+            index = self
+                .propose(Actor::System, &Write::unkeyed(context), command.into())
+                .await?
+                .index;
+        }
+        Ok(Indexed {
+            value: is_allowed,
+            index,
+        })
+    }
+}
+
+/// Whether a desk's zone is open now.
+fn is_open(view: &ReadView<'_>, desk: &Desk) -> bool {
+    let (Ok(space), Ok(now)) = (
+        space_at(view, desk.id),
+        Interval::new(view.now, view.now.plus_ms(1)),
+    ) else {
+        return false;
+    };
+    space.details.open && Schedule::of(&space).is_ok_and(|it| it.is_open_throughout(now))
+}

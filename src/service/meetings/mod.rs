@@ -1,0 +1,11 @@
+//! Meetings: approval, questions, attendees, visitors, requests from the public, and devices.
+
+mod approval;
+pub mod attendees;
+pub mod devices;
+pub mod display;
+mod door;
+pub mod public_requests;
+pub mod questions;
+mod request_token;
+pub mod visitors;

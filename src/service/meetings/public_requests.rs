@@ -1,0 +1,431 @@
+//! Requests for a room by people without an account.
+//!
+//! A request only sends an email, and holds and stores nothing. The link in it makes the pending booking, and manages it afterwards.
+//! These calls show a private space's open rooms and when they are free, and nothing else of it.
+
+use std::net::IpAddr;
+
+use mesto_booking::{
+    Actor, Command, Instant, Interval, Refusal,
+    bookings::info::Guest,
+    ids::DeskId,
+    instant::{HOUR_MS, MINUTE_MS},
+    meetings::{MeetingCommand, question::Question},
+    query,
+    secret::TokenHash,
+    spaces::{
+        calendar::LocalDate,
+        layout::{Desk, Space},
+    },
+    text::{DisplayName, Email, Name, TimeZoneName},
+};
+
+use super::{
+    questions::{GivenAnswers, resolve, to_json},
+    request_token::{self, SealedRequest},
+};
+use crate::{
+    Consistency, Context, Failure, Indexed, ReadView, Service, Viewer, Write,
+    bookings::{
+        booking::{ShownBooking, shown},
+        placement::{place_on, space_at},
+    },
+    collation::sort_by_name,
+    limits::RATE_LIMITER_ENTRIES,
+    mail::EmailKind,
+    rate_limiter::{RateLimiter, too_many},
+    spaces::schedule::Schedule,
+};
+
+/// How long the link of a request can be confirmed.
+pub const CONFIRM_WITHIN_MS: u64 = HOUR_MS;
+/// The most requests in an hour on one node: for one address, from one client, and in all.
+const PER_ADDRESS: u32 = 3;
+const PER_CLIENT: u32 = 20;
+const PER_NODE: u32 = 120;
+
+#[derive(Debug)]
+pub(crate) struct RequestLimits([RateLimiter; 3]);
+
+impl RequestLimits {
+    pub(crate) fn new() -> Self {
+        Self(
+            [PER_ADDRESS, PER_CLIENT, PER_NODE]
+                .map(|limit| RateLimiter::new(limit, HOUR_MS, RATE_LIMITER_ENTRIES)),
+        )
+    }
+
+    /// Checks the limits, and with `counts` counts one request towards them.
+    fn take(
+        &self,
+        address: &Email,
+        client: IpAddr,
+        now_ms: u64,
+        counts: bool,
+    ) -> Result<(), Failure> {
+        // Mail servers deliver `name+anything@` to `name@`.
+        let (name, domain) = address.as_str().rsplit_once('@').unwrap_or_default();
+        let keys = [
+            format!("{}@{domain}", name.split('+').next().unwrap_or(name)),
+            client.to_string(),
+            String::new(),
+        ];
+        let limits = || self.0.iter().zip(&keys);
+        limits()
+            .try_for_each(|(limiter, key)| limiter.check(key, now_ms))
+            .map_err(too_many)?;
+        limits()
+            .filter(|_| counts)
+            .for_each(|(limiter, key)| limiter.failed(key, now_ms));
+        Ok(())
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewRequest {
+    pub desk: DeskId,
+    pub starts_at: Instant,
+    /// One slot if left out.
+    pub ends_at: Option<Instant>,
+    pub name: DisplayName,
+    pub email: Email,
+    pub answers: GivenAnswers,
+}
+
+/// The rooms of a space that the public may ask for, on one date.
+#[derive(Debug, Clone)]
+pub struct PublicRooms {
+    pub name: Name,
+    pub time_zone: TimeZoneName,
+    pub date: LocalDate,
+    pub today: LocalDate,
+    pub rooms: Vec<PublicRoom>,
+}
+
+#[derive(Debug, Clone)]
+pub struct PublicRoom {
+    pub desk: Desk,
+    pub questions: Vec<Question>,
+    /// Its slots, each with whether it can be asked for.
+    pub slots: Vec<(Interval, bool)>,
+}
+
+/// The state of a request, for the holder of its link.
+#[derive(Debug, Clone)]
+pub enum RequestState {
+    Unconfirmed {
+        room: Desk,
+        interval: Interval,
+        time_zone: TimeZoneName,
+    },
+    Confirmed(Box<ShownBooking>),
+}
+
+impl Service {
+    /// By default for today.
+    ///
+    /// # Errors
+    /// Fails alike if there is no such space and if it has no room for the public.
+    pub async fn public_rooms(
+        &self,
+        consistency: Consistency,
+        space: &str,
+        date: Option<LocalDate>,
+    ) -> Result<Indexed<PublicRooms>, Failure> {
+        let read = self.read(Viewer::System, consistency, |view| {
+            let (space, rooms) = self.open_rooms(view, space)?;
+            let today = Schedule::of(&space)?
+                .date_of(view.now)
+                .ok_or(Failure::NotFound("day"))?;
+            let date = date.unwrap_or(today);
+            let rooms = rooms
+                .into_iter()
+                .map(|it| public_room(view, it, date))
+                .collect::<Result<_, _>>()?;
+            Ok(PublicRooms {
+                name: space.details.name,
+                time_zone: space.details.time_zone,
+                date,
+                today,
+                rooms,
+            })
+        });
+        read.await?.transpose()
+    }
+
+    fn open_rooms(&self, view: &ReadView<'_>, space: &str) -> Result<(Space, Vec<Desk>), Failure> {
+        let whole = query::space_id(view.store, space).and_then(|id| self.whole_space(view, id));
+        let whole = whole.ok_or(Failure::NotFound("space"))?;
+        let desks = whole.halls.iter().flat_map(|(_, desks)| desks);
+        let mut rooms = Vec::from_iter(
+            desks
+                .filter(|it| query::is_open_to_requests(view.store, it))
+                .cloned(),
+        );
+        if rooms.is_empty() {
+            return Err(Failure::NotFound("space"));
+        }
+        sort_by_name(&mut rooms, |it| it.label.as_str());
+        Ok((whole.space.clone(), rooms))
+    }
+
+    /// Emails the link that confirms a request.
+    ///
+    /// # Errors
+    /// Fails if the room cannot be had then, after too many requests, or if the cluster sends no email.
+    pub async fn request_room(
+        &self,
+        context: &Context,
+        client: IpAddr,
+        space: &str,
+        wanted: &NewRequest,
+    ) -> Result<u64, Failure> {
+        // A flood is refused before it costs a read.
+        self.public_requests
+            .take(&wanted.email, client, self.now_ms(), false)?;
+        let read = self.read(Viewer::System, Consistency::LOCAL, |view| {
+            let (_, rooms) = self.open_rooms(view, space)?;
+            rooms
+                .iter()
+                .find(|it| it.id == wanted.desk)
+                .ok_or(Failure::NotFound("desk"))?;
+            let placement = place_on(view, wanted.desk, |it| {
+                (
+                    wanted.starts_at,
+                    wanted
+                        .ends_at
+                        .unwrap_or_else(|| it.slot_end(wanted.starts_at)),
+                )
+            })?;
+            let answers = resolve(
+                space_at(view, wanted.desk)?.details.questions(),
+                &wanted.answers,
+                true,
+            )?;
+            let answers = serde_json::Map::from_iter(
+                answers
+                    .iter()
+                    .map(|it| (it.key.to_string(), to_json(&it.value))),
+            );
+            let checked = query::check_request(
+                view.store,
+                (view.now, view.format),
+                (wanted.desk, &placement),
+                None,
+            );
+            checked.map_err(|refusal| discreet(Failure::refused(refusal, view.index)))?;
+            Ok(SealedRequest {
+                desk: wanted.desk,
+                interval: placement.interval,
+                guest: Guest {
+                    name: wanted.name.clone(),
+                    email: Some(wanted.email.clone()),
+                },
+                answers: serde_json::Value::Object(answers).to_string(),
+                expires_at: view.now.plus_ms(CONFIRM_WITHIN_MS),
+            })
+        });
+        let Indexed {
+            value: request,
+            index,
+        } = read.await?.transpose()?;
+        if self.mail_queue.is_off() {
+            return Err(Failure::MailOff);
+        }
+        if !self.mail_queue.has_room_for_request() {
+            return Err(Failure::Busy);
+        }
+        self.public_requests
+            .take(&wanted.email, client, self.now_ms(), true)?;
+        let token = self.seal_request(context, &request).await?;
+        let id = blake3::hash(token.as_bytes()).to_hex()[..32].to_owned();
+        self.queue_email(&wanted.email, None, EmailKind::RoomRequest, (id, token));
+        Ok(index)
+    }
+
+    /// Makes the pending booking of a link. Confirming again returns the same booking.
+    ///
+    /// # Errors
+    /// Fails if the link is not valid, or the room can no longer be had.
+    pub async fn confirm_request(
+        &self,
+        context: &Context,
+        token: &str,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let hash = request_token::hash(token);
+        if let Some(booking) = self.booking_of_request(token).await? {
+            return Ok(booking);
+        }
+        let request = self
+            .unseal_request(token)
+            .await?
+            .ok_or_else(invalid_token)?;
+        let prepare = || async {
+            Ok((
+                self.read_local(|view| confirmation(view, hash, &request))?
+                    .value?,
+                (),
+            ))
+        };
+        let decided = self
+            .propose_by_schedule(Actor::System, &Write::unkeyed(context), prepare)
+            .await
+            .decided;
+        self.show(decided.map_err(discreet)?).await
+    }
+
+    /// Cancels the booking of a link.
+    pub async fn withdraw_request(
+        &self,
+        context: &Context,
+        token: &str,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let booking = self
+            .booking_of_request(token)
+            .await?
+            .ok_or_else(invalid_token)?;
+        if booking.value.details.booking.cancelled_at.is_some() {
+            return Ok(booking);
+        }
+        let command = MeetingCommand::WithdrawRequest {
+            token: request_token::hash(token),
+        };
+        self.show(
+            self.propose(Actor::System, &Write::unkeyed(context), command.into())
+                .await?,
+        )
+        .await
+    }
+
+    /// The state of the request of a link. It changes nothing, because mail scanners follow links.
+    pub async fn request_state(&self, token: &str) -> Result<RequestState, Failure> {
+        if let Some(booking) = self.booking_of_request(token).await? {
+            return Ok(RequestState::Confirmed(Box::new(booking.value)));
+        }
+        let SealedRequest { desk, interval, .. } = self
+            .unseal_request(token)
+            .await?
+            .ok_or_else(invalid_token)?;
+        let state = self.read_local(|view| {
+            let room = query::desk(view.store, desk)?;
+            let time_zone = query::space(view.store, room.space)?.details.time_zone;
+            Some(RequestState::Unconfirmed {
+                room,
+                interval,
+                time_zone,
+            })
+        });
+        state?.value.ok_or_else(invalid_token)
+    }
+
+    async fn booking_of_request(
+        &self,
+        token: &str,
+    ) -> Result<Option<Indexed<ShownBooking>>, Failure> {
+        let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
+            query::booking_of_request(view.store, request_token::hash(token))
+                .map(|it| shown(view, it))
+        });
+        let Indexed { value, index } = read.await?;
+        Ok(value.map(|value| Indexed { value, index }))
+    }
+}
+
+/// The command that confirms a request. A link that cannot succeed can be sent again and again, so it is refused here and fills no log.
+fn confirmation(
+    view: &ReadView<'_>,
+    token: TokenHash,
+    request: &SealedRequest,
+) -> Result<Command, Failure> {
+    let (desk, guest) = (request.desk, request.guest.clone());
+    let placement = place_on(view, desk, |_| {
+        (request.interval.starts(), request.interval.ends())
+    })?;
+    if query::booking_of_request(view.store, token).is_none() {
+        let checked = query::check_request(
+            view.store,
+            (view.now, view.format),
+            (desk, &placement),
+            guest.email.as_ref(),
+        );
+        checked.map_err(|refusal| Failure::refused(refusal, view.index))?;
+    }
+    let given: GivenAnswers = serde_json::from_str(&request.answers).unwrap_or_default();
+    let space = space_at(view, desk)?;
+    // An answer is kept if its question still takes it.
+    let answer = |question: &Question| {
+        let own = given
+            .get_key_value(question.key.as_str())
+            .map(|(key, value)| (key.clone(), value.clone()));
+        resolve(
+            std::slice::from_ref(question),
+            &GivenAnswers::from_iter(own),
+            false,
+        )
+        .unwrap_or_default()
+    };
+    let answers = space.details.questions().iter().flat_map(answer).collect();
+    Ok(MeetingCommand::ConfirmRequest {
+        token,
+        desk,
+        placement,
+        guest,
+        answers,
+    }
+    .into())
+}
+
+fn invalid_token() -> Failure {
+    Failure::refused(Refusal::TokenInvalid, 0)
+}
+
+/// Leaves out the reason of a block, which is for members.
+fn discreet(mut failure: Failure) -> Failure {
+    if let Failure::Refused(refused) = &mut failure
+        && let Refusal::DeskBlocked { reason, .. } = &mut refused.refusal
+    {
+        *reason = None;
+    }
+    failure
+}
+
+fn public_room(view: &ReadView<'_>, desk: Desk, date: LocalDate) -> Result<PublicRoom, Failure> {
+    let space = space_at(view, desk.id)?;
+    let (schedule, rules) = (Schedule::of(&space)?, space.details.rules);
+    let earliest = view
+        .now
+        .plus_ms(1.max(u64::from(rules.minimum_notice_minutes) * MINUTE_MS));
+    let is_offered = space.details.open
+        && schedule
+            .bookable_from(date)
+            .is_some_and(|it| it <= view.now);
+    let slots = schedule.slots(date).into_iter().map(|it| it.interval);
+    let slots = slots.map(|slot| {
+        (
+            slot,
+            is_offered
+                && slot.starts() >= earliest
+                && is_free(view, &desk, slot, rules.buffer_minutes),
+        )
+    });
+    Ok(PublicRoom {
+        slots: slots.collect(),
+        questions: space.details.questions().to_vec(),
+        desk,
+    })
+}
+
+/// Whether a person without an account could have a desk in a slot.
+pub(super) fn is_free(
+    view: &ReadView<'_>,
+    desk: &Desk,
+    slot: Interval,
+    buffer_minutes: u16,
+) -> bool {
+    let around = slot.widened(u64::from(buffer_minutes) * MINUTE_MS);
+    !desk.is_reserved(None, slot)
+        && !query::desk_occupied(view.store, desk, around)
+            .iter()
+            .any(|it| it.hinders(slot, buffer_minutes))
+        && !query::is_blocked(view.store, desk, slot)
+}

@@ -1,0 +1,147 @@
+//! Visitors who need no desk.
+
+use mesto_booking::{
+    Instant, Interval,
+    accounts::account::User,
+    bookings::info::Guest,
+    ids::VisitorId,
+    instant::DAY_MS,
+    meetings::{MeetingCommand, visitor::Visitor},
+    query,
+    spaces::{calendar::LocalDate, rules::MAX_DAYS_AHEAD},
+    text::TimeZoneName,
+};
+
+use crate::{
+    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write,
+    accounts::user_list::user_named, spaces::schedule::Schedule, write::outcome,
+};
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewVisitor {
+    pub person: Guest,
+    pub expected_at: Instant,
+    /// By id or address. Without one, a member is the host themselves, and staff name none.
+    pub host: Option<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ShownVisitor {
+    pub visitor: Visitor,
+    pub host: Option<User>,
+    pub time_zone: TimeZoneName,
+}
+
+impl Service {
+    /// Expects a visitor in a space, which is named by id or slug.
+    pub async fn expect_visitor(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        space: &str,
+        wanted: &NewVisitor,
+    ) -> Result<Indexed<ShownVisitor>, Failure> {
+        let command = self.read(Some(caller), Consistency::Linearizable, |view| {
+            let space = query::space_id(view.store, space).ok_or(Failure::NotFound("space"))?;
+            let is_staff = view.caller.is_some_and(|it| it.manages(space));
+            let host = match wanted
+                .host
+                .as_deref()
+                .map(|name| user_named(view, name).map(|it| it.id))
+            {
+                None => (!is_staff).then_some(caller.user),
+                Some(host) if is_staff => Some(host.ok_or(Failure::NotFound("user"))?),
+                Some(host) => Some(
+                    host.filter(|it| *it == caller.user)
+                        .ok_or(Failure::Forbidden)?,
+                ),
+            };
+            let (person, expected_at) = (wanted.person.clone(), wanted.expected_at);
+            Ok(MeetingCommand::ExpectVisitor {
+                space,
+                person,
+                host,
+                expected_at,
+            }
+            .into())
+        });
+        self.show_visitor(
+            self.propose_or_replay(caller.actor(), write, command.await?.value)
+                .await?,
+        )
+        .await
+    }
+
+    /// The visitors of a space on a date, or from today on, in order of time. Staff get all of them, and a member their own.
+    pub async fn visitors(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        space: &str,
+        date: Option<LocalDate>,
+    ) -> Result<Indexed<Vec<ShownVisitor>>, Failure> {
+        let read = self.read(Some(caller), consistency, |view| {
+            let space =
+                query::space_by_id_or_slug(view.store, space).ok_or(Failure::NotFound("space"))?;
+            let schedule = Schedule::of(&space)?;
+            let day = date
+                .or_else(|| schedule.date_of(view.now))
+                .and_then(|date| schedule.day(date));
+            let day = day.ok_or(Failure::NotFound("day"))?;
+            let ahead = Interval::new(
+                day.starts(),
+                day.ends().plus_ms(u64::from(MAX_DAYS_AHEAD) * DAY_MS),
+            );
+            let within = ahead.ok().filter(|_| date.is_none()).unwrap_or(day);
+            let mut found = if view.caller.is_some_and(|it| it.manages(space.id)) {
+                query::visitors_within(view.store, space.id, within)
+            } else {
+                query::visitors_of(view.store, caller.user)
+            };
+            found.retain(|it| it.space == space.id && within.contains(it.expected_at));
+            Ok(found.into_iter().filter_map(|it| shown(view, it)).collect())
+        });
+        read.await?.transpose()
+    }
+
+    /// Records that a visitor has come, and tells the host.
+    pub async fn check_in_visitor(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        visitor: VisitorId,
+    ) -> Result<Indexed<ShownVisitor>, Failure> {
+        let command = MeetingCommand::CheckInVisitor { visitor };
+        self.show_visitor(self.propose(caller.actor(), write, command.into()).await?)
+            .await
+    }
+
+    pub async fn remove_visitor(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        visitor: VisitorId,
+    ) -> Result<u64, Failure> {
+        let command = MeetingCommand::RemoveVisitor { visitor };
+        Ok(self
+            .propose(caller.actor(), write, command.into())
+            .await?
+            .index)
+    }
+
+    async fn show_visitor(&self, proposed: Proposed) -> Result<Indexed<ShownVisitor>, Failure> {
+        let Indexed { value: id, index } = outcome!(proposed, Visitor)?;
+        let reached = self.replica.wait_applied(index, self.read_deadline()).await;
+        reached.map_err(|late| Failure::from(late).after())?;
+        let found = self.read_local(|view| shown(view, query::visitor(view.store, id)?))?;
+        found.found_or(Failure::NotFound("visitor"))
+    }
+}
+
+pub(crate) fn shown(view: &ReadView<'_>, visitor: Visitor) -> Option<ShownVisitor> {
+    Some(ShownVisitor {
+        time_zone: query::space(view.store, visitor.space)?.details.time_zone,
+        host: visitor.host.and_then(|id| query::user(view.store, id)),
+        visitor,
+    })
+}
