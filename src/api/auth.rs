@@ -6,7 +6,7 @@ use axum::{
     extract::FromRequestParts,
     http::{HeaderMap, HeaderValue, Method, header, request::Parts},
 };
-use mesto_booking::{accounts::token::Scope, ids::UserId};
+use mesto_booking::{accounts::token::Scope, ids::UserId, meetings::device::Device};
 use mesto_service::{Admin, Caller, Staff, Viewer};
 
 use crate::{
@@ -43,6 +43,23 @@ pub struct Operator;
 /// The front desk of some space, an administrator or the operator.
 #[derive(Debug, Clone, Copy)]
 pub struct StaffMember(pub Staff);
+
+/// A display or a door, by its own token. No other call accepts that token.
+#[derive(Debug, Clone)]
+pub struct AtDevice(pub Device);
+
+impl FromRequestParts<Arc<App>> for AtDevice {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<App>) -> Result<Self, Problem> {
+        let device = app
+            .service
+            .authenticate_device(required_bearer(&parts.headers)?)
+            .await?;
+        note(parts, &device.id);
+        Ok(Self(device))
+    }
+}
 
 impl FromRequestParts<Arc<App>> for SignedIn {
     type Rejection = Problem;
@@ -154,12 +171,18 @@ pub(super) fn scope_of(method: &Method, path: &str) -> Option<Scope> {
     };
     let is_read = is_read(method) || READS_BY_POST.contains(&path);
     let is_of_desk = is_under("/api/v1/desks");
+    let is_of_visitors = is_under("/api/v1/visitors")
+        || is_under("/api/v1/spaces") && path.split('/').nth(5) == Some("visitors");
     // A desk's calendar reveals who sits there.
     if is_under("/api/v1/admin") || is_under("/api/v1/cluster") || (is_of_desk && is_read) {
         Some(Scope::Admin)
     } else if is_read {
         Some(Scope::Read)
-    } else if is_under("/api/v1/bookings") || is_under("/api/v1/waitlist") || is_of_desk {
+    } else if is_under("/api/v1/bookings")
+        || is_under("/api/v1/waitlist")
+        || is_of_desk
+        || is_of_visitors
+    {
         Some(Scope::Book)
     } else {
         None

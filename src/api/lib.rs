@@ -23,6 +23,7 @@ pub mod exports;
 pub mod extract;
 pub mod imports;
 pub mod mail;
+pub mod meetings;
 pub mod memberships;
 pub mod middleware;
 mod openapi;

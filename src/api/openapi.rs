@@ -41,6 +41,7 @@ use crate::{
         (name = "spaces", description = "Spaces, availability and live changes"),
         (name = "bookings", description = "Bookings"),
         (name = "waitlist", description = "Waitlists for desks that are taken"),
+        (name = "meetings", description = "Approval, attendees, visitors, requests from the public, and doors"),
         (name = "admin", description = "For administrators and the operator's token"),
         (name = "cluster", description = "For administrators and the operator's token"),
         (name = "health", description = "For probes and Prometheus"),

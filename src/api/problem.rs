@@ -152,6 +152,10 @@ codes! {
     PlanNameTaken = "plan_name_taken", CONFLICT, false, "Another membership plan has this name";
     PlanInUse = "plan_in_use", CONFLICT, false, "The membership plan still has members";
     TeamsOnly = "teams_only", CONFLICT, false, "This zone is kept for other teams";
+    ApprovalRequired = "approval_required", CONFLICT, false, "Staff must approve this in advance";
+    ApprovalPending = "approval_pending", CONFLICT, false, "The booking is not approved yet";
+    NotPending = "not_pending", CONFLICT, false, "The booking does not await a decision";
+    OverCapacity = "over_capacity", CONFLICT, false, "The room is too small";
     TeamNameTaken = "team_name_taken", CONFLICT, false, "Another team has this name";
     TeamInUse = "team_in_use", CONFLICT, false, "The team still has members";
     AlreadyInTeam = "already_in_team", CONFLICT, false, "The user is in a team already";

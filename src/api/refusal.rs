@@ -76,6 +76,7 @@ pub(super) fn members(refusal: &Refusal) -> Map<String, Value> {
     let said = match refusal {
         Refusal::VersionMismatch { current } => json!({"current_version": current}),
         Refusal::Full { max } => json!({"max": max}),
+        Refusal::OverCapacity { capacity } => json!({"capacity": capacity}),
         Refusal::PlanInUse { members } | Refusal::TeamInUse { members } => {
             json!({"members": members})
         }
@@ -145,6 +146,10 @@ pub(super) fn code(refusal: &Refusal) -> Code {
         Refusal::PlanNameTaken => Code::PlanNameTaken,
         Refusal::PlanInUse { .. } | Refusal::PlanIsDefault => Code::PlanInUse,
         Refusal::TeamsOnly => Code::TeamsOnly,
+        Refusal::ApprovalRequired => Code::ApprovalRequired,
+        Refusal::ApprovalPending => Code::ApprovalPending,
+        Refusal::NotPending => Code::NotPending,
+        Refusal::OverCapacity { .. } => Code::OverCapacity,
         Refusal::TeamNameTaken => Code::TeamNameTaken,
         Refusal::TeamInUse { .. } => Code::TeamInUse,
         Refusal::AlreadyInTeam => Code::AlreadyInTeam,
@@ -303,6 +308,10 @@ mod tests {
             Refusal::PlanInUse { members: 1 },
             Refusal::PlanIsDefault,
             Refusal::TeamsOnly,
+            Refusal::ApprovalRequired,
+            Refusal::ApprovalPending,
+            Refusal::NotPending,
+            Refusal::OverCapacity { capacity: 1 },
             Refusal::TeamNameTaken,
             Refusal::TeamInUse { members: 1 },
             Refusal::AlreadyInTeam,

@@ -3,6 +3,7 @@
 //! Each line names a handler. The handler's method and path are declared above it with its documentation, so the document and the
 //! routes cannot disagree. Only Swagger UI and the probes' second paths are routed elsewhere.
 
+use crate::meetings;
 use std::sync::{Arc, LazyLock};
 
 use axum::Router;
@@ -109,6 +110,27 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         .routes(routes!(bookings::series::create))
         .routes(routes!(bookings::series::show, bookings::series::change))
         .routes(routes!(bookings::series::cancel))
+        // Meetings.
+        .routes(routes!(meetings::approval::approve))
+        .routes(routes!(meetings::approval::decline))
+        .routes(routes!(meetings::attendees::decline))
+        .routes(routes!(meetings::attendees::check_in))
+        .routes(routes!(
+            meetings::visitors::create,
+            meetings::visitors::list
+        ))
+        .routes(routes!(meetings::visitors::remove))
+        .routes(routes!(meetings::visitors::check_in))
+        .routes(routes!(meetings::public_requests::create))
+        .routes(routes!(meetings::public_requests::confirm))
+        .routes(routes!(meetings::public_requests::withdraw))
+        .routes(routes!(meetings::devices::create, meetings::devices::list))
+        .routes(routes!(
+            meetings::devices::change,
+            meetings::devices::delete
+        ))
+        .routes(routes!(meetings::devices::offer_pairing))
+        .routes(routes!(meetings::devices::enter))
         // Administrators.
         .routes(routes!(spaces::admin::list, spaces::admin::create_space))
         .routes(routes!(spaces::admin::put_space, spaces::admin::change))

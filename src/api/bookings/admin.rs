@@ -1,5 +1,6 @@
 //! Staff endpoints for bookings: the booking list, bulk cancel and import. A front desk sees only its own space.
 
+use mesto_booking::meetings::approval::Approval;
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -33,6 +34,7 @@ use crate::{
         ("desk" = Option<String>, Query, description = "Of this desk, by id", pattern = "^dsk_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$"),
         ("user" = Option<String>, Query, description = "Of this user, by id or email address", min_length = 1),
         ("status" = Option<String>, Query, description = "`active`, `past` or `cancelled`; all if left out", pattern = "^(active|past|cancelled)$"),
+        ("approval" = Option<String>, Query, description = "`pending`, `approved` or `declined`", pattern = "^(pending|approved|declined)$"),
         ("from" = Option<String>, Query, description = "Only those that end after this moment, RFC 3339 with an offset", format = DateTime),
         ("to" = Option<String>, Query, description = "Only those that start before this moment, RFC 3339 with an offset", format = DateTime),
         ("order" = Option<String>, Query, description = "`newest`, also if left out, or `start`, which begins now unless `from` is given", pattern = "^(newest|start)$"),
@@ -64,6 +66,7 @@ impl Parameters for BookingList {
         ("desk", false),
         ("user", false),
         ("status", false),
+        ("approval", false),
         ("from", false),
         ("to", false),
         ("order", false),
@@ -86,6 +89,12 @@ impl Parameters for BookingList {
         let status = status.map(|text| {
             parse_status(&text)
                 .ok_or_else(|| bad_query("status", "it is active, past or cancelled"))
+        });
+        let approval = query.one("approval").map(|text| {
+            let named = [Approval::Pending, Approval::Approved, Approval::Declined]
+                .into_iter()
+                .find(|it| it.name() == Some(&text));
+            named.ok_or_else(|| bad_query("approval", "it is pending, approved or declined"))
         });
         let mut moment = |name: &str| match query.one(name) {
             None => Ok(None),
@@ -114,6 +123,7 @@ impl Parameters for BookingList {
             desk,
             user,
             status: status.transpose()?,
+            approval: approval.transpose()?,
             from,
             to,
             order,

@@ -12,7 +12,7 @@ use mesto_service::{
 use super::wire::{
     booking::{BookingBody, BookingChange, BookingRequest, parse_status, take_address},
     dry_run::{CheckBody, CheckRequest},
-    info::{CancelRequest, parse_info, parse_title},
+    info::CancelRequest,
 };
 use crate::{
     App,
@@ -32,7 +32,7 @@ use crate::{
     (status = 201, description = "The booking", body = BookingBody),
     (status = 403, description = "`forbidden`: only administrators book for others, and the front desk of that space; `guests_not_allowed`"),
     (status = 404, description = "`not_found`: there is no such desk or user"),
-    (status = 409, description = "`desk_blocked`, `desk_assigned`, `slot_taken` and `buffer_required` with `alternatives`, which this user could book; `slot_taken` with `booking` where the user has the desk already; `user_already_booked`, `not_in_plan`, `quota_exceeded`, `desk_inactive`, `space_closed`"),
+    (status = 409, description = "`desk_blocked`, `desk_assigned`, `slot_taken` and `buffer_required` with `alternatives`, which this user could book; `slot_taken` with `booking` where the user has the desk already; `user_already_booked`, `not_in_plan`, `quota_exceeded`, `desk_inactive`, `space_closed`, `over_capacity`, `approval_required`"),
 ))]
 pub(crate) async fn create(
     State(app): State<Arc<App>>,
@@ -41,14 +41,19 @@ pub(crate) async fn create(
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let address = take_address(&mut value.user)?;
     let wanted = value.parse()?;
-    let info = parse_info(value.title.as_deref(), value.guest.as_ref())?;
+    let info = value.info()?;
+    let details = (&info, &value.answers);
     let service = &app.service;
     let result = match address {
         Some(address) => {
-            let booked = service.book_for(&caller, &write, &address, wanted, &info);
+            let booked = service.book_for(&caller, &write, &address, wanted, details);
             booked.await?
         }
-        None => service.book_with(&caller, &write, wanted, &info).await?,
+        None => {
+            service
+                .book_answering(&caller, &write, wanted, details)
+                .await?
+        }
     };
     Ok(with_etag(JsonResponse::created(result, |shown| {
         BookingBody::show(&shown)
@@ -99,28 +104,52 @@ pub(crate) async fn check(
 #[utoipa::path(get, path = "/api/v1/bookings", tag = "bookings", operation_id = "list_bookings",
     params(
         ("status" = Option<String>, Query, description = "`active`, `past` or `cancelled`; all if left out", pattern = "^(active|past|cancelled)$"),
+        ("attending" = Option<bool>, Query, description = "With `true`, the meetings that the caller is invited to instead"),
         Paging,
     ),
     responses((status = 200, description = "A page of bookings", body = ListBody<BookingBody>)))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,
     SignedIn(caller): SignedIn,
-    query: Query<Listing>,
+    query: Query<ListQuery>,
 ) -> Result<JsonResponse<ListBody<BookingBody>>, Problem> {
-    let result = app
-        .service
-        .bookings(&caller, query.consistency, query.value)
-        .await?;
+    let ListQuery {
+        listing,
+        is_attending,
+    } = query.value;
+    let result = if is_attending {
+        let invitations = app
+            .service
+            .invitations(&caller, query.consistency, listing)
+            .await?;
+        invitations.map(|(items, next)| (items.into_iter().map(|it| it.shown).collect(), next))
+    } else {
+        app.service
+            .bookings(&caller, query.consistency, listing)
+            .await?
+    };
     Ok(JsonResponse::ok(result, |(items, next)| {
         ListBody::new(&items, next, BookingBody::show)
     }))
 }
 
-impl Parameters for Listing {
-    const NAMES: &'static [(&'static str, bool)] =
-        &[("status", false), ("cursor", false), ("limit", false)];
+pub(crate) struct ListQuery {
+    listing: Listing,
+    is_attending: bool,
+}
+
+impl Parameters for ListQuery {
+    const NAMES: &'static [(&'static str, bool)] = &[
+        ("status", false),
+        ("attending", false),
+        ("cursor", false),
+        ("limit", false),
+    ];
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
+        let is_attending = query.one("attending").map_or(Ok(false), |it| it.parse());
+        let is_attending =
+            is_attending.map_err(|_| bad_query("attending", "it is true or false"))?;
         let status: Option<BookingStatus> = match query.one("status") {
             None => None,
             Some(text) => Some(
@@ -130,9 +159,12 @@ impl Parameters for Listing {
         };
         let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;
         Ok(Self {
-            status,
-            before: cursor,
-            limit,
+            listing: Listing {
+                status,
+                before: cursor,
+                limit,
+            },
+            is_attending,
         })
     }
 }
@@ -155,7 +187,8 @@ pub(crate) async fn show(
 /// Move a booking
 ///
 /// To another time, another desk, or both, in one step: the old place is released only if the new one can be booked.
-/// A `title` is changed in the same step, or alone.
+/// `title`, `answers` and `attendees` are changed in the same step, or alone. Where staff approve bookings, a change that adds time or takes
+/// another desk makes the booking pending again.
 ///
 /// A running booking can get another `ends_at`, another `desk` of its space, or both. At another desk it starts with the running
 /// slot, and the slots before that become a past booking of the old desk.
@@ -175,13 +208,10 @@ pub(crate) async fn change(
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let id = id_in_path(&id, "booking")?;
     let wanted = request.value.parse(id, if_match.version()?)?;
-    let title = request.value.title.as_ref();
-    let title = title
-        .map(|title| parse_title(title.as_deref()))
-        .transpose()?;
+    let edit = request.value.details()?;
     let result = app
         .service
-        .change_booking(&caller, &request.write, wanted, title)
+        .change_booking(&caller, &request.write, wanted, &edit)
         .await?;
     Ok(shown(result))
 }
@@ -243,7 +273,7 @@ pub(crate) async fn end(
     Ok(shown(result))
 }
 
-fn shown(result: Indexed<ShownBooking>) -> JsonResponse<BookingBody> {
+pub(crate) fn shown(result: Indexed<ShownBooking>) -> JsonResponse<BookingBody> {
     with_etag(JsonResponse::ok(result, |shown| BookingBody::show(&shown)))
 }
 

@@ -31,7 +31,9 @@ use self::{
     headers::idempotency_key,
     json::{bounded, canonical, is_json, json_body, malformed, parse, read_text},
 };
-pub use crate::auth::{Administrator, Anyone, Operator, SignedIn, SigningOut, StaffMember};
+pub use crate::auth::{
+    Administrator, Anyone, AtDevice, Operator, SignedIn, SigningOut, StaffMember,
+};
 use mesto_booking::Fingerprint;
 use mesto_service::{
     Consistency, Context, Failure, FieldError, IdempotencyKey, Write, limits::Limits,

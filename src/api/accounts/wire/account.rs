@@ -1,5 +1,6 @@
 //! Request and response bodies of accounts and sign-in.
 
+use crate::meetings::wire::visitor::VisitorBody;
 use mesto_booking::{
     accounts::account::{ProfileChange, Role, User, UserStatus},
     text::{ClientLabel, DisplayName},
@@ -238,6 +239,10 @@ pub struct ExportBody {
     pub team: Option<String>,
     /// The invitations of teams to the user's address.
     pub team_invitations: Vec<TeamInvitationBody>,
+    /// The newest meetings that the user is invited to.
+    pub attending: Vec<BookingBody>,
+    /// The visitors whom the user hosts.
+    pub visitors: Vec<VisitorBody>,
     /// The desks that are assigned to the user.
     pub desks: Vec<AssignedDeskBody>,
     /// Bookings, newest first.
@@ -463,6 +468,8 @@ impl ExportBody {
             plan: export.plan.as_ref().map(PlanTermsBody::show),
             passes: export.passes.iter().map(PassBody::show).collect(),
             team: export.team.as_ref().map(ToString::to_string),
+            attending: export.attending.iter().map(BookingBody::show).collect(),
+            visitors: export.visitors.iter().map(VisitorBody::show).collect(),
             team_invitations: export
                 .team_invitations
                 .iter()

@@ -1,19 +1,23 @@
 //! Request and response bodies of single bookings.
 
 use mesto_booking::{
-    bookings::booking::BookingStatus,
+    bookings::{booking::BookingStatus, info::NewInfo},
+    format::Added,
     ids::{BookingId, DeskId},
+    meetings::approval::Approval,
     text::Email,
 };
 use mesto_service::{
     Failure,
-    bookings::booking::{Move, NewBooking, ShownBooking},
+    bookings::booking::{DetailsEdit, Move, NewBooking, ShownBooking},
+    meetings::questions::{GivenAnswers, to_json},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::info::{GuestBody, GuestRequest};
+use super::info::{GuestBody, GuestRequest, parse_info, parse_title};
 use crate::{
+    meetings::wire::attendee::{AttendeeBody, AttendeeRequest, parse_attendees},
     spaces::wire::given,
     wire::{Fields, show_instant},
 };
@@ -50,6 +54,14 @@ pub struct BookingRequest {
     /// The desk is for this guest, and the user is the host. Staff may always; members as far as `guests_per_member` allows.
     #[serde(default)]
     pub guest: Option<GuestRequest>,
+    /// The answers to the desk's `questions`, by key.
+    #[serde(default)]
+    #[schema(value_type = Object, required = false)]
+    pub answers: GivenAnswers,
+    /// The people who are invited to a room. With the organiser, they must not be more than its `capacity`.
+    #[serde(default)]
+    #[schema(max_items = 50)]
+    pub attendees: Vec<AttendeeRequest>,
 }
 
 /// A change of a booking. Omitted fields keep their values; a new start without an end keeps the length.
@@ -72,6 +84,14 @@ pub struct BookingChange {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
     pub title: Option<Option<String>>,
+    /// All answers from now on.
+    #[serde(default)]
+    #[schema(value_type = Option<Object>)]
+    pub answers: Option<GivenAnswers>,
+    /// All attendees from now on. Those who are added or removed are told.
+    #[serde(default)]
+    #[schema(max_items = 50)]
+    pub attendees: Option<Vec<AttendeeRequest>>,
 }
 
 /// A booking.
@@ -143,6 +163,13 @@ pub struct BookingBody {
     pub released_at: Option<String>,
     /// The hold, if the booking still has to be confirmed.
     pub hold: Option<HoldBody>,
+    /// `pending`, `approved` or `declined`, also for a request that has expired; `null` if it needs no approval or was withdrawn.
+    pub approval: Option<String>,
+    /// The answers to the desk's questions, by key.
+    #[schema(value_type = Object)]
+    pub answers: GivenAnswers,
+    /// The people who are invited. An attendee does not see them.
+    pub attendees: Vec<AttendeeBody>,
 }
 
 /// A booking that a waitlist offers. Confirm it through the waitlist entry.
@@ -177,6 +204,15 @@ pub fn take_address(user: &mut Option<String>) -> Result<Option<Email>, Failure>
 }
 
 impl BookingRequest {
+    /// Its title, guest and attendees. The service checks the answers.
+    pub fn info(&self) -> Result<NewInfo, Failure> {
+        let attendees = Some(parse_attendees(&self.attendees)?).filter(|it| !it.is_empty());
+        Ok(NewInfo {
+            attendees: Added(attendees),
+            ..parse_info(self.title.as_deref(), self.guest.as_ref())?
+        })
+    }
+
     pub fn parse(&self) -> Result<NewBooking, Failure> {
         let mut fields = Fields::new();
         let desk = fields.parse("/desk", &self.desk);
@@ -196,6 +232,18 @@ impl BookingRequest {
 }
 
 impl BookingChange {
+    pub fn details(&self) -> Result<DetailsEdit, Failure> {
+        Ok(DetailsEdit {
+            title: self
+                .title
+                .as_ref()
+                .map(|it| parse_title(it.as_deref()))
+                .transpose()?,
+            answers: self.answers.clone(),
+            attendees: self.attendees.as_deref().map(parse_attendees).transpose()?,
+        })
+    }
+
     pub fn parse(
         &self,
         booking: BookingId,
@@ -206,11 +254,13 @@ impl BookingChange {
             && self.starts_at.is_none()
             && self.ends_at.is_none()
             && self.title.is_none()
+            && self.answers.is_none()
+            && self.attendees.is_none()
         {
             fields.refuse(
                 "",
                 "empty",
-                "name a desk, a start or an end to move to, or a title",
+                "name a desk, a start or an end to move to, or a title, answers or attendees",
             );
         }
         let desk: Option<Option<DeskId>> =
@@ -267,6 +317,23 @@ impl BookingBody {
             checked_in_at: booking.checked_in_at.map(|at| show_instant(at, zone)),
             no_show: booking.released_at.is_some(),
             released_at: booking.released_at.map(|at| show_instant(at, zone)),
+            approval: booking
+                .approval
+                .0
+                .and_then(Approval::name)
+                .map(str::to_owned),
+            answers: shown
+                .details
+                .answers
+                .iter()
+                .map(|it| (it.key.to_string(), to_json(&it.value)))
+                .collect(),
+            attendees: shown
+                .details
+                .attendees
+                .iter()
+                .map(|it| AttendeeBody::show(it, zone))
+                .collect(),
             hold: booking.hold.map(|hold| HoldBody {
                 wait: hold.wait.to_string(),
                 expires_at: show_instant(hold.until, zone),

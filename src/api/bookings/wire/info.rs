@@ -79,5 +79,9 @@ pub fn parse_info(title: Option<&str>, guest: Option<&GuestRequest>) -> Result<N
         let email = email.and_then(|text| fields.text("/guest/email", text));
         Some(Guest { name: name?, email })
     });
-    fields.finish(Some(NewInfo { title, guest }))
+    fields.finish(Some(NewInfo {
+        title,
+        guest,
+        ..NewInfo::default()
+    }))
 }

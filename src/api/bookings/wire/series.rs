@@ -1,5 +1,6 @@
 //! Request and response bodies of recurring bookings (series).
 
+use mesto_service::meetings::questions::GivenAnswers;
 use std::collections::BTreeSet;
 
 use mesto_booking::{
@@ -78,6 +79,10 @@ pub struct SeriesRequest {
     #[serde(default)]
     #[schema(pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$")]
     pub user: Option<String>,
+    /// The answers to the desk's `questions`, by key, for every booking.
+    #[serde(default)]
+    #[schema(value_type = Object, required = false)]
+    pub answers: GivenAnswers,
 }
 
 /// The bookings of a series to cancel.
@@ -168,6 +173,7 @@ impl SeriesRequest {
                 pattern,
                 except,
                 end_field,
+                answers: self.answers.clone(),
             },
         ))
     }

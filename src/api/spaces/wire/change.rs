@@ -1,5 +1,6 @@
 //! The request body of a partial update of a space.
 
+use mesto_booking::{format::Added, meetings::question::Question};
 use mesto_booking::{
     spaces::{
         calendar::{Closure, OpeningHours},
@@ -65,7 +66,7 @@ pub struct Change {
     slot_minutes: Option<u16>,
     opening_hours: Option<OpeningHours>,
     closures: Option<Vec<Closure>>,
-    rules: Option<Rules>,
+    rules: Option<(Rules, Added<8, Vec<Question>>)>,
     /// The rules that stay although `rules` replaces the others.
     kept_rules: Vec<Setting>,
     open: Option<bool>,
@@ -95,7 +96,10 @@ impl SpaceChange {
             slot_minutes: self.slot_minutes,
             opening_hours: opening_hours.flatten(),
             closures: closures.flatten(),
-            rules: self.rules.as_ref().map(RulesBody::parse),
+            rules: self
+                .rules
+                .as_ref()
+                .map(|it| (it.parse(), it.questions(&mut fields))),
             kept_rules: self.rules.iter().flat_map(RulesBody::left_out).collect(),
             open: self.open,
             visibility: self.visibility,
@@ -119,14 +123,13 @@ impl SpaceChange {
 impl Change {
     /// Returns the space's details with this change applied.
     pub fn apply(&self, details: SpaceDetails) -> Result<SpaceDetails, Failure> {
-        let mut rules = self.rules.unwrap_or(details.rules);
-        if self.kept_rules.contains(&Setting::ChargeNoShows) {
-            rules.charge_no_shows = details.rules.charge_no_shows;
-        }
-        if self.kept_rules.contains(&Setting::RunningSlot) {
-            rules.book_running_slot = details.rules.book_running_slot;
-        }
-        let details = SpaceDetails {
+        let present = details.clone();
+        let (rules, questions) = self
+            .rules
+            .clone()
+            .unwrap_or((details.rules, details.questions));
+        let mut details = SpaceDetails {
+            questions,
             slug: self.slug.clone().unwrap_or(details.slug),
             name: self.name.clone().unwrap_or(details.name),
             time_zone: self.time_zone.clone().unwrap_or(details.time_zone),
@@ -139,6 +142,9 @@ impl Change {
                 .visibility
                 .map_or(details.visibility, |it| it.parse().stored()),
         };
+        for setting in &self.kept_rules {
+            setting.keep(&mut details, &present);
+        }
         match details.validate() {
             Ok(()) => Ok(details),
             Err(invalid) => {

@@ -168,6 +168,11 @@ impl SpaceDocument {
                 .as_ref()
                 .map(RulesBody::parse)
                 .unwrap_or_default(),
+            questions: self
+                .rules
+                .as_ref()
+                .map(|it| it.questions(fields))
+                .unwrap_or_default(),
             open: self.open.unwrap_or(true),
             visibility: self
                 .visibility

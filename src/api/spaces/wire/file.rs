@@ -31,7 +31,7 @@ impl SpaceDocument {
             slot_minutes: Some(details.slot_minutes),
             opening_hours: show_hours(&details.opening_hours),
             closures: Some(details.closures.iter().map(ClosureBody::show).collect()),
-            rules: Some(RulesBody::show(&details.rules)),
+            rules: Some(RulesBody::show(&details.rules, details.questions())),
             open: Some(details.open),
             visibility: whole
                 .space

@@ -1,5 +1,7 @@
 //! Booking rules and closures of spaces and zones, in requests and responses.
 
+use crate::meetings::wire::question::{QuestionBody, parse_questions};
+use mesto_booking::meetings::question::Question;
 use mesto_booking::{
     format::Added,
     spaces::{
@@ -74,6 +76,19 @@ pub struct RulesBody {
     #[serde(deserialize_with = "given", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = bool, required = false)]
     pub charge_no_shows: Option<bool>,
+    /// Whether staff must approve the bookings of members. It stays if it is left out, as do the next two, and a response has each only
+    /// if it is set.
+    #[serde(deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = bool, required = false)]
+    pub approval: Option<bool>,
+    /// Whether people without an account may ask for the rooms.
+    #[serde(deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = bool, required = false)]
+    pub public_requests: Option<bool>,
+    /// The questions that a booking answers.
+    #[serde(deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Vec<QuestionBody>, required = false, max_items = 5)]
+    pub questions: Option<Vec<QuestionBody>>,
 }
 
 /// The check-in rule. A user who does not check in in time loses the desk.
@@ -106,7 +121,7 @@ impl CheckInBody {
 
 impl Default for RulesBody {
     fn default() -> Self {
-        let mut body = Self::show(&Rules::default());
+        let mut body = Self::show(&Rules::default(), &[]);
         body.book_running_slot = None;
         body
     }
@@ -116,12 +131,24 @@ impl RulesBody {
     /// The rules that it leaves out, and that stay because older clients do not know them.
     pub(super) fn left_out(&self) -> impl Iterator<Item = Setting> + use<> {
         let rules = [
-            (Setting::RunningSlot, self.book_running_slot),
-            (Setting::ChargeNoShows, self.charge_no_shows),
+            (Setting::RunningSlot, self.book_running_slot.is_none()),
+            (Setting::ChargeNoShows, self.charge_no_shows.is_none()),
+            (Setting::Approval, self.approval.is_none()),
+            (Setting::PublicRequests, self.public_requests.is_none()),
+            (Setting::Questions, self.questions.is_none()),
         ];
         rules
             .into_iter()
-            .filter_map(|(setting, given)| given.is_none().then_some(setting))
+            .filter_map(|(setting, is_left_out)| is_left_out.then_some(setting))
+    }
+
+    pub(super) fn questions(&self, fields: &mut Fields) -> Added<8, Vec<Question>> {
+        let questions = parse_questions(
+            fields,
+            "/rules/questions",
+            self.questions.as_deref().unwrap_or_default(),
+        );
+        Added(Some(questions).filter(|it| !it.is_empty()))
     }
 
     pub(super) fn parse(&self) -> Rules {
@@ -138,10 +165,12 @@ impl RulesBody {
             check_in: self.check_in.map(CheckInBody::parse),
             book_running_slot: Added(self.book_running_slot.filter(|may| *may)),
             charge_no_shows: Added((self.charge_no_shows == Some(true)).then_some(())),
+            approval: Added((self.approval == Some(true)).then_some(())),
+            public_requests: Added((self.public_requests == Some(true)).then_some(())),
         }
     }
 
-    pub(super) fn show(rules: &Rules) -> Self {
+    pub(super) fn show(rules: &Rules, questions: &[Question]) -> Self {
         Self {
             minimum_notice_minutes: rules.minimum_notice_minutes,
             days_ahead: rules.days_ahead,
@@ -155,6 +184,9 @@ impl RulesBody {
             check_in: rules.check_in.map(CheckInBody::show),
             book_running_slot: Some(rules.book_running_slot.0 == Some(true)),
             charge_no_shows: rules.charge_no_shows.0.map(|()| true),
+            approval: rules.approval.0.map(|()| true),
+            public_requests: rules.public_requests.0.map(|()| true),
+            questions: (!questions.is_empty()).then(|| QuestionBody::show_all(questions)),
         }
     }
 }
@@ -284,6 +316,18 @@ pub struct ZoneRulesBody {
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
     #[schema(value_type = Option<bool>)]
     pub book_running_slot: Option<Option<bool>>,
+    /// As the space's. It stays if it is left out, as do the next two; `null` is the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = Option<bool>)]
+    pub approval: Option<Option<bool>>,
+    /// As the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = Option<bool>)]
+    pub public_requests: Option<Option<bool>>,
+    /// These questions, and not the space's.
+    #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
+    #[schema(value_type = Option<Vec<QuestionBody>>, max_items = 5)]
+    pub questions: Option<Option<Vec<QuestionBody>>>,
     /// When the zone is open, whenever the space is.
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "given")]
     #[schema(value_type = BTreeMap<String, Vec<Vec<String>>>, required = false)]
@@ -324,6 +368,15 @@ impl ZoneRulesBody {
             check_in: self.check_in.map(|rule| rule.map(CheckInBody::parse)),
             slot_minutes: Added(self.slot_minutes),
             book_running_slot: Added(self.book_running_slot),
+            approval: Added(self.approval),
+            public_requests: Added(self.public_requests),
+            questions: Added(self.questions.as_ref().map(|own| {
+                Some(parse_questions(
+                    fields,
+                    &format!("{at}/questions"),
+                    own.as_ref()?,
+                ))
+            })),
             opening_hours,
             closures,
         };
@@ -352,6 +405,11 @@ impl ZoneRulesBody {
             check_in: rules.check_in.map(|rule| rule.map(CheckInBody::show)),
             slot_minutes: rules.slot_minutes.0,
             book_running_slot: rules.book_running_slot.0,
+            approval: rules.approval.0,
+            public_requests: rules.public_requests.0,
+            questions: rules
+                .own_questions()
+                .map(|it| Some(QuestionBody::show_all(it))),
             opening_hours: rules.opening_hours.as_ref().map(show_hours),
             closures: closures.map(|closures| closures.iter().map(ClosureBody::show).collect()),
         }

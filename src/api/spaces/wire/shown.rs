@@ -134,7 +134,7 @@ impl SpaceBody {
                 .iter()
                 .map(ClosureBody::show)
                 .collect(),
-            rules: RulesBody::show(&space.details.rules),
+            rules: RulesBody::show(&space.details.rules, space.details.questions()),
             schedule_revision: space.schedule_revision,
             created_at: show_instant(space.created_at, &space.details.time_zone),
             halls: halls

@@ -1,0 +1,68 @@
+//! Endpoints that approve and decline pending bookings.
+
+use std::sync::Arc;
+
+use axum::extract::State;
+
+use crate::{
+    App,
+    bookings::{
+        booking::shown,
+        wire::{booking::BookingBody, info::CancelRequest},
+    },
+    extract::{IfMatch, NoBody, OptionalBody, PathText, StaffMember, id_in_path},
+    problem::Problem,
+    response::JsonResponse,
+};
+
+/// Approve a booking
+///
+/// For staff of its space. Approving again changes nothing. Send `If-Match` to approve only the version that you have seen.
+#[utoipa::path(post, path = "/api/v1/bookings/{id}/approve", tag = "meetings", operation_id = "approve_booking",
+    params(("id" = String, Path, description = "Its id"), IfMatch),
+    responses(
+        (status = 200, description = "The booking as it is now", body = BookingBody),
+        (status = 403, description = "`forbidden`: only staff decide"),
+        (status = 409, description = "`not_pending`: it was withdrawn or declined, has expired, or needs no approval"),
+        (status = 412, description = "`version_mismatch`"),
+))]
+pub(crate) async fn approve(
+    State(app): State<Arc<App>>,
+    StaffMember(staff): StaffMember,
+    PathText(id): PathText,
+    if_match: IfMatch,
+    request: NoBody,
+) -> Result<JsonResponse<BookingBody>, Problem> {
+    let id = id_in_path(&id, "booking")?;
+    Ok(shown(
+        app.service
+            .approve(&staff, &request.write, id, if_match.version()?)
+            .await?,
+    ))
+}
+
+/// Decline a booking
+///
+/// For staff of its space. The booking is cancelled, and its user is told the `reason`. Declining again changes nothing.
+#[utoipa::path(post, path = "/api/v1/bookings/{id}/decline", tag = "meetings", operation_id = "decline_booking", request_body = Option<CancelRequest>,
+    params(("id" = String, Path, description = "Its id"), IfMatch),
+    responses(
+        (status = 200, description = "The booking as it is now", body = BookingBody),
+        (status = 403, description = "`forbidden`: only staff decide"),
+        (status = 409, description = "`not_pending`"),
+        (status = 412, description = "`version_mismatch`"),
+))]
+pub(crate) async fn decline(
+    State(app): State<Arc<App>>,
+    StaffMember(staff): StaffMember,
+    PathText(id): PathText,
+    if_match: IfMatch,
+    OptionalBody(request): OptionalBody<CancelRequest>,
+) -> Result<JsonResponse<BookingBody>, Problem> {
+    let booking = (id_in_path(&id, "booking")?, if_match.version()?);
+    Ok(shown(
+        app.service
+            .decline(&staff, &request.write, booking, request.value.parse()?)
+            .await?,
+    ))
+}

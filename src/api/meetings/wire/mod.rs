@@ -1,0 +1,7 @@
+//! Request and response bodies of meetings.
+
+pub mod attendee;
+pub mod device;
+pub mod question;
+pub mod request;
+pub mod visitor;
