@@ -94,6 +94,7 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
         include_bytes!("assets/new-space.js"),
     ),
     ("editor.js", SCRIPT, include_bytes!("assets/editor.js")),
+    ("display.js", SCRIPT, include_bytes!("assets/display.js")),
     ("cluster.js", SCRIPT, include_bytes!("assets/cluster.js")),
     ("sw.js", SCRIPT, include_bytes!("assets/sw.js")),
     (

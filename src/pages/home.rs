@@ -3,6 +3,7 @@
 mod first_run;
 mod shortcuts;
 
+use crate::meetings::{attendees, rooms, visitors};
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_booking::{
@@ -160,6 +161,7 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
     let shown = shown.filter(|(number, placed)| *number < NEXT || needs_attention(placed));
     let membership = crate::memberships::summary(ctx, None).await?;
     let own_desk = crate::memberships::own_desk(ctx).await?;
+    let invitations = attendees::invitations(ctx).await?;
     Ok(html! {
         h1 { (locale.t_with("hello", &[("name", member.name.clone().into())])) }
         (membership)
@@ -174,6 +176,7 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
                 }
                 ol.bookings { @for (_, placed) in shown { (bookings::row(ctx, placed, now)) } }
                 @if active.len() > NEXT { p { a href="/bookings" { (locale.t_with("all-upcoming", &[("count", active.len().into())])) } } }
+                (invitations)
             }
             div.offers-of { @for day in days { (offer(ctx, day, &recent, &booked)) } }
             (right_now(ctx, days))
@@ -215,13 +218,14 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
         .filter(|placed| placed.shown.details.booking.interval.starts() <= day.now);
     let last = last.max_by_key(|placed| placed.shown.details.booking.interval);
     let shortcuts = shortcuts::show(ctx, day, last.or(here.clone().next()), booked);
+    let meetings = html! { (rooms::form(ctx, day)) p { (visitors::link(ctx, &day.space)) } };
     let Some(chosen) = view.chosen else {
         let why = if day.slots.is_empty() {
             "shut-why"
         } else {
             "offer-booked"
         };
-        return html! { section.offer { h2 { (name) } p { (locale.t(why)) } (shortcuts) a.button href=(path) { (locale.t("to-plan")) } } };
+        return html! { section.offer { h2 { (name) } p { (locale.t(why)) } (shortcuts) a.button href=(path) { (locale.t("to-plan")) } (meetings) } };
     };
     let rank = |desk: &Desk| {
         let before = here.clone().filter(|placed| placed.desk.id == desk.id);
@@ -263,6 +267,7 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
             @if all > 0 { (crate::spaces::any_desk::button(ctx, &day.space, Some(&DayParams::at(chosen, &day.space.details.time_zone).link("")))) }
             (shortcuts)
             p { a.button href=(links::with_query(&path, [])) { (icon("plan")) (locale.t("to-plan")) } }
+            (meetings)
         }
     }
 }

@@ -17,6 +17,7 @@ pub mod assets;
 mod bookings;
 mod branding;
 mod home;
+mod meetings;
 mod memberships;
 mod routes;
 pub mod shared;

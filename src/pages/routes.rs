@@ -14,7 +14,8 @@ use mesto_api::{App, problem::Problem};
 use mesto_service::mail::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH};
 
 use crate::{
-    SecureCookies, accounts, admin, assets, bookings, branding, home, memberships, shared, spaces,
+    SecureCookies, accounts, admin, assets, bookings, branding, home, meetings, memberships,
+    shared, spaces,
 };
 
 /// The route table of the pages.
@@ -91,6 +92,35 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         )
         .route("/bookings/{id}/undo", post(bookings::undo))
         .route("/bookings/{id}/title", post(bookings::title::change))
+        // Meetings, visitors, requests from the public, and displays.
+        .route("/bookings/{id}/details", post(meetings::details::change))
+        .route(
+            "/bookings/{id}/calendar.ics",
+            get(meetings::details::calendar_file),
+        )
+        .route("/bookings/{id}/decline", post(meetings::attendees::decline))
+        .route("/spaces/{space}/room", get(meetings::rooms::find))
+        .route(
+            "/spaces/{space}/visitors",
+            get(meetings::visitors::show).post(meetings::visitors::create),
+        )
+        .route("/visitors/{id}/remove", post(meetings::visitors::remove))
+        .route(
+            "/spaces/{space}/request",
+            get(meetings::public::show).post(meetings::public::create),
+        )
+        .route("/requests/sent", get(meetings::public::sent))
+        .route(
+            "/requests/confirm",
+            get(meetings::public::state).post(meetings::public::confirm),
+        )
+        .route("/requests/withdraw", post(meetings::public::withdraw))
+        .route(
+            "/display",
+            get(meetings::display::show).post(meetings::display::pair),
+        )
+        .route("/display/screen.json", get(meetings::display::screen))
+        .route("/display/press", post(meetings::display::press))
         // Check-in.
         .route(
             "/bookings/{id}/check-in",

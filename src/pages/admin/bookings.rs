@@ -114,6 +114,7 @@ impl ListParams {
             to: midnight(self.to.and_then(|date| dates::plus_days(date, 1))),
             order,
             limit: PAGE,
+            approval: None,
         }
     }
 
@@ -270,7 +271,7 @@ pub(super) fn who(ctx: &PageContext, listed: &Listed) -> Markup {
                 (name) " "
                 span.fine { @match user {
                     Some(host) => (ctx.locale.t_with("guest-of", &[("host", people::name(ctx, host).into())])),
-                    None => (ctx.locale.t("walk-in")),
+                    None => (ctx.locale.t(if details.booking.approval.0.is_some() { "request-of-public" } else { "walk-in" })),
                 } }
                 @if let Some(email) = details.guest.as_ref().and_then(|guest| guest.person.email.as_ref()) { " " span.fine.email { (email) } }
             } @else if let Some(user) = user {
@@ -278,6 +279,7 @@ pub(super) fn who(ctx: &PageContext, listed: &Listed) -> Markup {
                 @if let (Some(_), Some(email)) = (&user.display_name, &user.email) { " " span.fine.email { (email) } }
             } @else { "–" }
             @if let Some(title) = &details.title { " " em { (title) } }
+            (crate::meetings::questions::line(&ctx.locale, &details.answers))
         }
     }
 }
@@ -307,6 +309,7 @@ pub(super) async fn ahead(
         to: None,
         order: Order::Start(None),
         limit: PAGE,
+        approval: None,
     };
     let (service, staff) = (admin_ctx.ctx.service(), admin_ctx.admin.into());
     Ok(

@@ -145,6 +145,7 @@ fn field_label(locale: &Locale, pointer: &str) -> Option<String> {
         "starts_at" => "from-day",
         "ends_at" => "to-day",
         "reason" => "reason",
+        "questions" => "questions",
         "guest" if rest == "name" => "guest-name",
         "guest" => "guest-email",
         "guest_retention_days" => "settings-guest-days",

@@ -13,6 +13,7 @@ use crate::shared::{
 pub(super) enum Section {
     Overview,
     Today,
+    Requests,
     Bookings,
     Users,
     Invites,
@@ -23,6 +24,7 @@ pub(super) enum Section {
     Spaces,
     Plans,
     Teams,
+    Devices,
     Imports,
     Branding,
     Settings,
@@ -42,6 +44,7 @@ const MENU: [(&str, &[MenuItem]); 4] = [
         &[
             (Section::Overview, "/admin", "overview"),
             (Section::Today, "/admin/today", "admin-today"),
+            (Section::Requests, "/admin/requests", "requests"),
             (Section::Bookings, "/admin/bookings", "admin-bookings"),
             (Section::Users, "/admin/users", "admin-users"),
             (Section::Invites, "/admin/invites", "invites"),
@@ -62,6 +65,7 @@ const MENU: [(&str, &[MenuItem]); 4] = [
             (Section::Spaces, "/admin/spaces", "admin-spaces"),
             (Section::Plans, "/admin/plans", "admin-plans"),
             (Section::Teams, "/admin/teams", "teams"),
+            (Section::Devices, "/admin/devices", "devices"),
             (Section::Imports, "/admin/imports", "imports"),
             (Section::Branding, "/admin/branding", "branding"),
         ],
@@ -101,7 +105,7 @@ fn menu(ctx: &PageContext, current: Section) -> Markup {
         .caller()
         .is_some_and(|caller| caller.role == Role::Admin);
     let is_open = |(section, ..): &&MenuItem| match section {
-        Section::Today | Section::Bookings => true,
+        Section::Today | Section::Requests | Section::Bookings => true,
         Section::Users => sees_members,
         _ => is_admin,
     };

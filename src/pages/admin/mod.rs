@@ -21,6 +21,7 @@ mod inputs;
 mod invites;
 mod layout;
 pub(crate) mod mail;
+mod meetings;
 mod memberships;
 mod outbox;
 mod overview;

@@ -1,5 +1,6 @@
 //! The first page of Manage: today's occupancy, the trend, and what needs attention.
 
+use super::meetings::requests;
 use axum::extract::RawQuery;
 use maud::{Markup, html};
 use mesto_booking::{
@@ -167,6 +168,16 @@ async fn attention(ctx: &PageContext, admin: &Admin) -> Result<Markup, Failure> 
         ));
     }
     items.dedup();
+    let requests = requests::pending(ctx, &staff).await?.len();
+    if requests > 0 {
+        items.insert(
+            0,
+            (
+                locale.t_with("overview-requests", &[("count", requests.into())]),
+                requests::PATH,
+            ),
+        );
+    }
     if !mail_state.failed.items.is_empty() {
         items.push((locale.t("overview-failed-emails"), "/admin/letters"));
     }

@@ -10,8 +10,8 @@ use mesto_api::App;
 
 use super::{
     audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster, desk_codes, editor,
-    imports, invites, mail, memberships, outbox, overview, people, removal, settings, setup,
-    spaces, statistics, today, undo, webhooks,
+    imports, invites, mail, meetings, memberships, outbox, overview, people, removal, settings,
+    setup, spaces, statistics, today, undo, webhooks,
 };
 
 /// The route table of these pages.
@@ -45,6 +45,37 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         )
         .route("/admin/imports/{list}/refused", post(imports::refused_rows))
         .route("/admin/exports/{list}", get(imports::exports::download))
+        // Requests, visitors and devices.
+        .route("/admin/requests", get(meetings::requests::list))
+        .route(
+            "/admin/bookings/{id}/approve",
+            post(meetings::requests::approve),
+        )
+        .route(
+            "/admin/bookings/{id}/decline",
+            post(meetings::requests::decline),
+        )
+        .route(
+            "/admin/bookings/{id}/attendees/{number}/arrival",
+            post(today::visitors::check_in_attendee),
+        )
+        .route(
+            "/admin/visitors/{id}/arrival",
+            post(today::visitors::check_in),
+        )
+        .route(
+            "/admin/devices",
+            get(meetings::devices::list).post(meetings::devices::create),
+        )
+        .route("/admin/devices/{id}/pairing", post(meetings::devices::pair))
+        .route(
+            "/admin/devices/{id}/titles",
+            post(meetings::devices::switch_titles),
+        )
+        .route(
+            "/admin/devices/{id}/delete",
+            post(meetings::devices::delete),
+        )
         // Spaces and their contents.
         .route("/admin/spaces", get(spaces::list).post(spaces::create))
         .route(

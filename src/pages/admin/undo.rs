@@ -53,7 +53,11 @@ pub(super) fn notice(
     Ok(message(staff_ctx, id, shown)?.undo(path, [("undo", id.to_owned())]))
 }
 
-fn message(staff_ctx: &StaffContext, id: &str, shown: ShownBooking) -> Result<Notice, Failure> {
+pub(super) fn message(
+    staff_ctx: &StaffContext,
+    id: &str,
+    shown: ShownBooking,
+) -> Result<Notice, Failure> {
     let StaffContext { ctx, caller, .. } = staff_ctx;
     let user = ctx
         .service()

@@ -7,10 +7,7 @@ use axum::{
 };
 use maud::{Markup, html};
 use mesto_api::{
-    bookings::wire::{
-        booking::{BookingChange, BookingRequest},
-        info::parse_info,
-    },
+    bookings::wire::booking::{BookingChange, BookingRequest},
     problem::{Code, Problem},
     wire::parse_instant,
 };
@@ -40,6 +37,7 @@ use super::{
 };
 use crate::{
     PageError, PageResult,
+    meetings::details::{Asked, is_about_details},
     memberships::{allowances, overage},
     shared::{
         calls::{read, write},
@@ -194,7 +192,7 @@ pub(crate) async fn confirm(
         (hall, desk),
         &selection,
         (preview.as_deref(), moving.as_ref()),
-        fitting,
+        (fitting, &Asked::at(&ctx, desk.id).await),
     );
     let membership = crate::memberships::summary(&ctx, Some(Month::of(date))).await?;
     let main = html! { (main) (membership) };
@@ -298,7 +296,7 @@ fn confirm_main(
     (hall, desk): (&Hall, &Desk),
     selection: &Selection,
     (preview, moving): (Result<&[Use], &Problem>, Option<&Booking>),
-    fitting: Option<Markup>,
+    (fitting, asked): (Option<Markup>, &Asked),
 ) -> Markup {
     let (locale, refusal_preview, uses) = (&ctx.locale, preview.err(), preview.unwrap_or_default());
     let question = match moving {
@@ -315,6 +313,15 @@ fn confirm_main(
         None => ("/bookings".to_owned(), "book-confirm"),
     };
     let time = selection.time();
+    let only_shrinks = |old: &Booking| {
+        old.desk == desk.id && old.interval.starts() <= time.from && time.to <= old.interval.ends()
+    };
+    let is_request = asked.needs_approval && !moving.is_some_and(only_shrinks);
+    let verb = if is_request {
+        "request-confirm-booking"
+    } else {
+        verb
+    };
     html! {
         div.confirm {
             section.ticket {
@@ -345,6 +352,7 @@ fn confirm_main(
                     @if let Some(fitting) = fitting { p { (fitting) } }
                 } @else {
                     (allowances::uses(locale, uses))
+                    @if is_request { (asked.approval_note(ctx, if moving.is_some() { "approval-again" } else { "approval-needed" })) }
                     form method="post" action=(action) data-send {
                         (overage::accepted(uses))
                         (ctx.hidden_fields())
@@ -352,8 +360,8 @@ fn confirm_main(
                         input type="hidden" name="starts_at" value=(links::instant(selection.from));
                         input type="hidden" name="ends_at" value=(links::instant(selection.to));
                         @if let Some(moving) = moving { input type="hidden" name="version" value=(moving.version); }
-                        @if moving.is_none() { (title_input(ctx, "", None)) }
-                        button.main autofocus { (icon("check")) span { (locale.t(verb)) } }
+                        @if moving.is_none() { (title_input(ctx, "", None)) div.asked { (asked.inputs(ctx, None, None)) } }
+                        button.main autofocus[asked.questions.is_empty()] { (icon("check")) span { (locale.t(verb)) } }
                     }
                 }
                 p.links {
@@ -414,18 +422,23 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
         ..BookingRequest::default()
     };
     let wanted = request.parse()?;
-    let info = match parse_info(form.optional("title").as_deref(), None) {
-        Ok(info) => info,
-        Err(failure) => return book_again(&ctx, &form, failure),
+    let asked = Asked::at(&ctx, wanted.desk).await;
+    let (info, answers) = match Asked::info(&form) {
+        Ok(info) => (info, asked.answers(&form)),
+        Err(failure) => return book_again(&ctx, &form, &asked, failure),
     };
     if let Some(warning) = overage::warning(&ctx, &form, &overage::of_new(&wanted, false)).await {
         return Ok(warning);
     }
     let keyed = form.write();
-    let call = || ctx.service().book_with(&caller, &keyed, wanted, &info);
+    let call = || {
+        ctx.service()
+            .book_answering(&caller, &keyed, wanted, (&info, &answers))
+    };
     let (booked, waited) = write(call).await;
     match booked {
         Ok(indexed) => Ok(done(indexed.value.details.booking.id, "booked", waited)),
+        Err(failure) if is_about_details(&failure) => book_again(&ctx, &form, &asked, failure),
         Err(failure) => conflict_page(&ctx, &form, failure, &wanted_of(&request), None).await,
     }
 }
@@ -444,7 +457,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         desk: Some(request.desk.clone()),
         starts_at: Some(request.starts_at.clone()),
         ends_at: request.ends_at.clone(),
-        title: None,
+        ..BookingChange::default()
     };
     let mut wanted = change.parse(id, form.text("version").parse().ok())?;
     let local = mesto_service::Consistency::LOCAL;
@@ -581,7 +594,9 @@ pub(crate) async fn conflict_page(
                                 input type="hidden" name="starts_at" value=(from);
                                 input type="hidden" name="ends_at" value=(to);
                                 @if let Some(version) = form.optional("version") { input type="hidden" name="version" value=(version); }
-                                @if let Some(title) = form.optional("title") { input type="hidden" name="title" value=(title); }
+                                @for (name, value) in form.repeatable().into_iter().flatten().filter(|(name, _)| ["title", "attendees"].contains(name) || name.starts_with("answers/")) {
+                                    input type="hidden" name=(name) value=(value);
+                                }
                             button { (icon("check")) span { (locale.t_with("book-instead", &[("desk", label.clone().into())])) } }
                             }
                         }

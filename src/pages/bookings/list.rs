@@ -126,6 +126,7 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     let membership = crate::memberships::summary(&ctx, None).await?;
     let (shown, folded) = fold(&placed, params.history.is_none());
     let own_desk = crate::memberships::own_desk(&ctx).await?;
+    let invitations = crate::meetings::attendees::invitations(&ctx).await?;
     let main = html! {
         div.page-head { h1 { (locale.t("nav-bookings")) } (tabs(&ctx, params.name())) }
         (params.ignored.show(locale))
@@ -144,6 +145,7 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
                 }
             }
         }
+        @if params.history.is_none() { (invitations) }
         @if let Some(next) = next {
             p { a.button href=(links::with_query("/bookings", [("show", params.name().to_owned()), ("before", next.to_string())])) {
                 (locale.t("more")) } }
@@ -218,6 +220,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
                 (super::title::lines(ctx, &placed.shown.details))
                 @if let Some(notice) = &placed.shown.details.notice { p.user-text { (notice) } }
                 @if let (Some(hold), true) = (booking.hold, open) { p { (held_until(ctx, placed, hold.until)) } }
+                @if booking.is_pending() { p { span.tag.partly { (locale.t("status-pending")) } } }
                 @if !open { p.fine { (status_label(ctx, placed, now)) } }
             }
             @if open {

@@ -13,6 +13,10 @@ pub(crate) mod title;
 pub(crate) mod waitlist;
 mod week;
 
+use crate::meetings::{
+    details::{self, Asked},
+    public::status_id,
+};
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 
@@ -68,7 +72,7 @@ pub(super) async fn show(
     // The URL may be revisited later, so show the note only if it is still true.
     let note = param("done").filter(|what| match what.as_str() {
         "cancelled" => is_cancelled,
-        "booked" | "titled" | "moved" | "back" | "here" | "ended" => !is_cancelled,
+        "booked" | "titled" | "details" | "moved" | "back" | "here" | "ended" => !is_cancelled,
         _ => false,
     });
     let related_links = related_links(&ctx, &caller, placed).await;
@@ -78,7 +82,7 @@ pub(super) async fn show(
         &day,
         (note.as_deref(), param("waited").is_some()),
         (
-            &related_links,
+            (&related_links, &Asked::at(&ctx, booking.desk).await),
             ctx.service().whose(&caller, booking)?.as_ref(),
         ),
     );
@@ -132,7 +136,7 @@ fn booking_main(
     placed: &BookingWithPlace,
     day: &Day,
     (note, waited): (Option<&str>, bool),
-    (related_links, holder): (&Markup, Option<&User>),
+    ((related_links, asked), holder): ((&Markup, &Asked), Option<&User>),
 ) -> Markup {
     let locale = &ctx.locale;
     let is_anothers = is_anothers(ctx, placed);
@@ -150,7 +154,8 @@ fn booking_main(
             div.banner.done role="status" {
                 (icon(if note == "cancelled" { "cross" } else { "check" }))
                 div {
-                    strong { (say(&format!("done-{note}"))) }
+                    @if booking.is_pending() && matches!(note, "booked" | "moved" | "back") { strong { (locale.t("done-requested")) } }
+                    @else { strong { (say(&format!("done-{note}"))) } }
                     @if waited { p { (locale.t("done-waited")) } }
                 }
                 @if note == "cancelled" && !is_archived && booking.interval.starts() > day.now {
@@ -179,6 +184,10 @@ fn booking_main(
                         dt { (locale.t("has")) }
                         dd { (traits.join(", ")) }
                     }
+                    (details::facts(ctx, &placed.shown.details))
+                }
+                @if booking.is_pending() {
+                    p { (locale.t("pending-why")) @if is_anothers { " " a href="/admin/requests" { (locale.t("requests")) } } }
                 }
                 (running::check_in(ctx, placed, day.now))
                 (running::check_in_ahead(ctx, placed, day.now))
@@ -187,7 +196,11 @@ fn booking_main(
                 @if let Some(notice) = &placed.shown.details.notice { p.alert.user-text { (notice) } }
                 (related_links)
                 (running::actions(ctx, placed, day.now))
-                @if status == BookingStatus::Active { (title::editor(ctx, &placed.shown.details)) }
+                @if status == BookingStatus::Active {
+                    (title::editor(ctx, &placed.shown.details))
+                    (asked.editor(ctx, &placed.shown.details))
+                    p { a href={ "/bookings/" (booking.id) "/calendar.ics" } download { (locale.t("add-to-calendar")) } }
+                }
                 @if upcoming && !is_anothers { p.links { (guests::link(ctx, &placed.space, None, Some(time))) } }
                 @if upcoming {
                     @if let Some(hold) = booking.hold { p { (waitlist::held_until(ctx, placed, hold.until)) } }
@@ -234,12 +247,12 @@ fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
 }
 
 pub(super) fn status_label(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> String {
-    let started = placed.shown.details.booking.interval.starts() <= now;
-    ctx.locale.t(match placed.shown.status {
-        BookingStatus::Active if started => "status-now",
-        BookingStatus::Active => "status-active",
-        BookingStatus::Past => "status-past",
-        BookingStatus::Cancelled => "status-cancelled",
+    let booking = &placed.shown.details.booking;
+    let is_now = booking.is_running(now) && !booking.is_pending();
+    ctx.locale.t(if is_now {
+        "status-now"
+    } else {
+        status_id(booking.approval.0, placed.shown.status)
     })
 }
 

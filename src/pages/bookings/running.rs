@@ -14,7 +14,8 @@ use crate::{
 
 /// The deadline of a check-in that is possible now.
 pub(crate) fn check_in_due(booking: &Booking, now: Instant) -> Option<Instant> {
-    let is_awaited = booking.is_active() && booking.checked_in_at.is_none();
+    let is_awaited =
+        booking.is_active() && booking.checked_in_at.is_none() && !booking.is_pending();
     let window = booking.check_in.filter(|it| is_awaited && it.contains(now));
     window.map(Interval::ends)
 }
@@ -36,7 +37,8 @@ pub(super) fn check_in(ctx: &PageContext, placed: &BookingWithPlace, now: Instan
 /// When a check-in that is not possible yet opens, and its deadline.
 pub(super) fn check_in_ahead(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> Markup {
     let booking = &placed.shown.details.booking;
-    let is_awaited = booking.is_active() && booking.checked_in_at.is_none();
+    let is_awaited =
+        booking.is_active() && booking.checked_in_at.is_none() && !booking.is_pending();
     html! {
         @if let Some(window) = booking.check_in.filter(|it| is_awaited && now < it.starts()) {
             p {

@@ -1,5 +1,6 @@
 //! Recurring booking pages: the form for a new series, with its conflicts.
 
+use crate::meetings::details::Asked;
 use axum::{
     extract::{Path, RawQuery},
     http::StatusCode,
@@ -112,15 +113,20 @@ pub(crate) async fn form(
         week: week.as_ref(),
         ..Sent::default()
     };
-    form_page(&ctx, &when, &desk, &sent)
+    form_page(&ctx, &when, &desk, &sent).await
 }
 
-fn form_page(ctx: &PageContext, when: &SelectedTime, desk: &str, sent: &Sent<'_>) -> PageResult {
+async fn form_page(
+    ctx: &PageContext,
+    when: &SelectedTime,
+    desk: &str,
+    sent: &Sent<'_>,
+) -> PageResult {
     let id: DeskId = desk.parse().map_err(|_| Failure::NotFound("desk"))?;
     let mut desks = when.day.desks.iter().map(|(desk, _)| desk);
     let desk = desks.find(|desk| desk.id == id);
     let desk = desk.ok_or(Failure::NotFound("desk"))?;
-    let main = form_main(ctx, when, desk, sent);
+    let main = form_main(ctx, when, (desk, &Asked::at(ctx, id).await), sent);
     let status = sent
         .problem
         .map_or(StatusCode::OK, |problem| problem.code().status());
@@ -130,7 +136,12 @@ fn form_page(ctx: &PageContext, when: &SelectedTime, desk: &str, sent: &Sent<'_>
         .show(ctx))
 }
 
-fn form_main(ctx: &PageContext, when: &SelectedTime, desk: &Desk, sent: &Sent<'_>) -> Markup {
+fn form_main(
+    ctx: &PageContext,
+    when: &SelectedTime,
+    (desk, asked): (&Desk, &Asked),
+    sent: &Sent<'_>,
+) -> Markup {
     let (locale, day) = (&ctx.locale, &when.day);
     let until =
         dates::plus_days(day.date, DAYS_OFFERED).map_or(day.last, |date| date.min(day.last));
@@ -177,9 +188,11 @@ fn form_main(ctx: &PageContext, when: &SelectedTime, desk: &Desk, sent: &Sent<'_
                 p { (locale.t_with("series-first", &[("date", locale.date(day.date).into())])) }
                 (frequency(ctx, when, sent))
                 (until.show(ctx, sent.problem))
+                (asked.question_inputs(ctx, sent.form, sent.problem))
+                (asked.approval_note(ctx, "approval-needed"))
                 p #total role="status" { (total(ctx, when, desk.kind(), sent, &until.value)) }
                 button.small name="apply" value="yes" formnovalidate { (locale.t("series-recount")) }
-                button.main { (icon("check")) (locale.t(if is_refused { "series-without" } else { "series-book" })) }
+                button.main { (icon("check")) (locale.t(if is_refused { "series-without" } else if asked.needs_approval { "request-confirm-booking" } else { "series-book" })) }
             }
             p { a href=(another_desk(&day.space, when.time, Some(desk.hall), None)) { (locale.t_of("another-desk", desk.kind(), &[])) } }
         }
@@ -336,6 +349,9 @@ async fn series_of(ctx: &PageContext, form: &Form) -> Result<NewSeries, Failure>
         ends_at: form.optional("ends_at"),
         except: form.all("except").to_vec(),
         until: form.optional("until"),
+        answers: Asked::at(ctx, id.unwrap_or(DeskId::from_number(0)))
+            .await
+            .answers(form),
         ..repeating(&form.text("every"), first, is_ticked)
     };
     if form.text("every") != "day" {
@@ -426,5 +442,5 @@ async fn form_again(
         parts,
         week: week.as_ref(),
     };
-    form_page(ctx, &when, &desk, &sent)
+    form_page(ctx, &when, &desk, &sent).await
 }

@@ -70,9 +70,10 @@ async fn page(
     let note = note
         .filter(|it| *it == "cancelled" || matches!(*it, "booked" | "changed") && !open.is_empty());
     let problem = refused.map(|it| &it.problem);
+    let is_pending = open.iter().any(|it| it.shown.details.booking.is_pending());
     let main = html! {
         @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (locale.t(&format!("done-series-{note}"))) } }
+            div.banner.done role="status" { (icon("check")) strong { (locale.t(&if is_pending && note != "cancelled" { "done-requested".to_owned() } else { format!("done-series-{note}") })) } }
         }
         p.eyebrow { (locale.t("series")) }
         h1 { (describe_rule(locale, &series.rule)) }
@@ -162,6 +163,7 @@ fn change_form(
             form.stack method="post" action={ "/series/" (id) "/change" } data-send {
                 (ctx.hidden_fields())
                 p.hint { (locale.t("series-change-hint")) }
+                @if open.iter().any(|it| it.shown.details.booking.approval.0.is_some()) { p.hint { (locale.t("approval-again")) } }
                 div.columns {
                     (choice("from", &locale.t("series-change-from"), dates, &sent("from")))
                     (choice("desk", &locale.t("where"), desks, &sent("desk")))

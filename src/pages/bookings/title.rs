@@ -1,10 +1,14 @@
 //! A booking's title and guest on the pages: showing them, and changing the title.
 
+use crate::meetings::details::Asked;
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::info::parse_title, problem::Problem};
 use mesto_booking::{ids::BookingId, query::BookingDetails, text::Title};
-use mesto_service::{Failure, bookings::booking::Move};
+use mesto_service::{
+    Failure,
+    bookings::booking::{DetailsEdit, Move},
+};
 
 use super::book::done;
 use crate::{
@@ -90,21 +94,28 @@ fn title_form(ctx: &PageContext, id: BookingId, value: &str, problem: Option<&Pr
 
 /// Shows the form again, with the title's error.
 fn refused(ctx: &PageContext, problem: &Problem, form: &Markup) -> PageResult {
-    let title = ctx.locale.t("title");
+    let title = ctx.locale.t("details-title");
     let main = html! { section.narrow { h1 { (title) } (alert(ctx, Some(problem))) (form) } };
     let page = Page::new(title, NavItem::Bookings, main);
     Ok(page.status(problem.code().status()).show(ctx))
 }
 
-/// The form that books a desk, again, because of its title.
-pub(super) fn book_again(ctx: &PageContext, form: &Form, failure: Failure) -> PageResult {
+/// The form that books a desk, again, because of its title, answers or attendees.
+pub(super) fn book_again(
+    ctx: &PageContext,
+    form: &Form,
+    asked: &Asked,
+    failure: Failure,
+) -> PageResult {
     let problem = Problem::from(failure);
     let again = html! {
         form.stack method="post" action="/bookings" data-send {
             (ctx.hidden_fields())
             @for name in ["desk", "starts_at", "ends_at"] { input type="hidden" name=(name) value=(form.text(name)); }
             (title_input(ctx, &form.text("title"), Some(&problem)))
-            button.main { (ctx.locale.t("book-confirm")) }
+            (asked.inputs(ctx, Some(form), Some(&problem)))
+            (asked.approval_note(ctx, "approval-needed"))
+            button.main { (ctx.locale.t(if asked.needs_approval { "request-confirm-booking" } else { "book-confirm" })) }
         }
     };
     refused(ctx, &problem, &again)
@@ -129,8 +140,12 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         ends_at: None,
         expected_version: None,
     };
+    let edit = DetailsEdit {
+        title: Some(title),
+        ..DetailsEdit::default()
+    };
     let (service, keyed) = (ctx.service(), form.write());
-    let call = || service.change_booking(&caller, &keyed, stays, Some(title.clone()));
+    let call = || service.change_booking(&caller, &keyed, stays, &edit);
     match write(call).await {
         (Ok(_), waited) => Ok(done(id, "titled", waited)),
         (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),

@@ -1,5 +1,6 @@
 //! "Any free desk": one tap books a desk for the time and the filters that the page shows.
 
+use crate::{meetings::details::Asked, shared::layout::redirect};
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_booking::spaces::layout::{DeskKind, Space};
@@ -71,6 +72,19 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
         starts_at: time.from,
         ends_at: Some(time.to),
     };
+    // Questions and a request need the confirmation page.
+    let asked = Asked::at(&ctx, desk).await;
+    if asked.needs_approval || asked.questions.iter().any(|it| it.is_required) {
+        let pairs = [
+            ("desk", desk.to_string()),
+            ("starts_at", links::instant(time.from)),
+            ("ends_at", links::instant(time.to)),
+        ];
+        return Ok(redirect(
+            &links::with_query(&format!("{}/book", view.path()), pairs),
+            Vec::new(),
+        ));
+    }
     if let Some(warning) = overage::warning(&ctx, &form, &overage::of_new(&wanted, false)).await {
         return Ok(warning);
     }

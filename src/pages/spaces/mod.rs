@@ -272,11 +272,17 @@ impl<'a> View<'a> {
         hall_of(self.day, self.params, self.moving)
     }
 
-    /// The desks of that hall with their cells.
+    /// The desks of that hall with their cells. The timeline of rooms has those of every hall.
     pub(super) fn desks(&self) -> impl Iterator<Item = (&'a Desk, &'a [Cell])> {
         let hall = self.hall().map(|hall| hall.id);
         let day = self.day;
-        let here = move |(desk, _): &&(Desk, Vec<Cell>)| Some(desk.hall) == hall;
+        let all_of = self
+            .params
+            .kind
+            .filter(|it| *it == DeskKind::Room && self.params.shape == ViewMode::Timeline);
+        let here = move |(desk, _): &&(Desk, Vec<Cell>)| {
+            Some(desk.hall) == hall || Some(desk.kind()) == all_of
+        };
         let desks = day.desks.iter().filter(here);
         desks.map(|(desk, cells)| (desk, cells.as_slice()))
     }

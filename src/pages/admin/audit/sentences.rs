@@ -150,6 +150,8 @@ fn sentence(
         EventKind::CheckedIn { .. } => "notice-checked-in",
         EventKind::CheckInUndone { .. } => "notice-check-in-undone",
         EventKind::NoShow { .. } => "audit-no-show",
+        EventKind::Approved { .. } => "notice-approved",
+        EventKind::Declined { .. } => "notice-declined",
         EventKind::Imported { .. } => "audit-imported",
         EventKind::Identity(Identity::RoleSet { .. }) => "person-role",
         EventKind::Identity(Identity::PlanSet { .. }) => "person-plan",

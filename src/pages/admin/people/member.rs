@@ -119,6 +119,7 @@ async fn bookings(
         to: None,
         order: Order::Newest(None),
         limit,
+        approval: None,
     };
     let service = staff_ctx.ctx.service();
     let found = read(|consistency| service.list_bookings(&staff_ctx.staff, consistency, &wanted));

@@ -2,6 +2,7 @@
 //!
 //! A field sends the number that the rule stores, such as a count of slots; only its words are in hours.
 
+use crate::admin::meetings::questions;
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
@@ -25,6 +26,8 @@ use crate::{
 
 pub(super) const RUNNING_SLOT: &str = "rules/book_running_slot";
 const CHARGE_NO_SHOWS: &str = "rules/charge_no_shows";
+pub(super) const APPROVAL: &str = "rules/approval";
+pub(super) const PUBLIC_REQUESTS: &str = "rules/public_requests";
 /// How long before the start check-in opens, unless that is set.
 pub(super) const OPENS_MINUTES: u16 = 15;
 
@@ -249,8 +252,24 @@ pub(super) fn space_fields(
             &now,
         )
     };
-    let books_running = rules.book_running_slot.0 == Some(true);
-    let charges = rules.charge_no_shows.0.is_some();
+    let switches = [
+        (
+            RUNNING_SLOT,
+            "rule-book-running-slot",
+            rules.book_running_slot.0 == Some(true),
+        ),
+        (
+            CHARGE_NO_SHOWS,
+            "rule-charge-no-shows",
+            rules.charge_no_shows.0.is_some(),
+        ),
+        (APPROVAL, "rule-approval", rules.approval.0.is_some()),
+        (
+            PUBLIC_REQUESTS,
+            "rule-public-requests",
+            rules.public_requests.0.is_some(),
+        ),
+    ];
     let zones = whole
         .halls
         .iter()
@@ -258,12 +277,12 @@ pub(super) fn space_fields(
     html! {
         fieldset #rules { legend { h3 { (locale.t("space-rules")) } }
             (meaning(locale, rules, slot_minutes))
-            label.check { input type="checkbox" name=(RUNNING_SLOT) value="yes" checked[draft.ticked(RUNNING_SLOT, "yes", books_running)]; span { (locale.t("rule-book-running-slot")) } }
-            (draft.shown(RUNNING_SLOT, books_running.then_some("yes")))
-            label.check { input type="checkbox" name=(CHARGE_NO_SHOWS) value="yes" checked[draft.ticked(CHARGE_NO_SHOWS, "yes", charges)]; span { (locale.t("rule-charge-no-shows")) } }
-            (draft.shown(CHARGE_NO_SHOWS, charges.then_some("yes")))
-
+            @for (name, label, is_on) in switches {
+                label.check { input type="checkbox" name=(name) value="yes" checked[draft.ticked(name, "yes", is_on)]; span { (locale.t(label)) } }
+                (draft.shown(name, is_on.then_some("yes")))
+            }
             div.columns { @for rule in &RULES { (field(rule)) } }
+            (questions::fields(ctx, details.questions(), sent, &html! {}))
             @if zones.clone().next().is_some() {
                 h3.zones-title { (locale.t("zone-rules")) }
                 p.links { @for (hall, zone) in zones {
@@ -302,6 +321,9 @@ pub(super) fn of_space(form: &Form, wrong: &mut Vec<FieldError>) -> RulesBody {
         cancel_notice_minutes,
         book_running_slot: Some(form.optional(RUNNING_SLOT).is_some()),
         charge_no_shows: Some(form.optional(CHARGE_NO_SHOWS).is_some()),
+        approval: Some(form.optional(APPROVAL).is_some()),
+        public_requests: Some(form.optional(PUBLIC_REQUESTS).is_some()),
+        questions: questions::of_form(form),
         check_in: limit(RELEASE, 1..=MAX_CHECK_IN_MINUTES).map(|release_minutes_after| {
             CheckInBody {
                 opens_minutes_before: opens.unwrap_or(OPENS_MINUTES),

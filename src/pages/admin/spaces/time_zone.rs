@@ -48,6 +48,7 @@ pub(super) async fn warning(
             to: None,
             order: Order::Start(None),
             limit: EXAMPLES_MAX,
+            approval: None,
         };
         let found = read(|consistency| service.list_bookings(&staff, consistency, &wanted));
         bookings.extend(found.await?.indexed.value.0);

@@ -1,15 +1,17 @@
 //! A zone's own booking rules. Each is that of the space until it is set here.
 
+use crate::admin::meetings::questions;
 use axum::extract::{Path, RawQuery};
 use maud::html;
 use mesto_api::problem::Problem;
+use mesto_api::{meetings::wire::question::parse_questions, wire::Fields};
 use mesto_booking::{
     format::Added,
     spaces::layout::{CheckIn, MAX_NOTICE_MINUTES, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, ZoneRules},
 };
 use mesto_service::{Failure, FieldError};
 
-use super::rules::{OPENS_MINUTES, RULES, RUNNING_SLOT, meaning};
+use super::rules::{APPROVAL, OPENS_MINUTES, PUBLIC_REQUESTS, RULES, RUNNING_SLOT, meaning};
 use crate::{
     PageResult,
     admin::{
@@ -29,6 +31,8 @@ use crate::{
 
 /// The value of a field that lifts the space's limit. A blank one keeps the space's.
 const OFF: &str = "off";
+
+const OWN_QUESTIONS: &str = "own_questions";
 
 type Names = (String, String, String);
 
@@ -95,16 +99,24 @@ async fn shown(
         )
     };
     let yes_or_no = |is_on| locale.t(if is_on { "zone-yes" } else { "zone-no" });
-    let running = [
-        inherited(yes_or_no(usual.rules.book_running_slot.0 == Some(true))),
-        ("yes".to_owned(), yes_or_no(true)),
-        (OFF.to_owned(), yes_or_no(false)),
-    ];
-    let is_running = own
-        .book_running_slot
-        .0
-        .flatten()
-        .map_or("", |is_on| if is_on { "yes" } else { OFF });
+    let switch = |name: &str, label: &str, as_space: bool, own: Option<bool>| {
+        let options = [
+            inherited(yes_or_no(as_space)),
+            ("yes".to_owned(), yes_or_no(true)),
+            (OFF.to_owned(), yes_or_no(false)),
+        ];
+        draft.choice(
+            name,
+            &locale.t(label),
+            options,
+            own.map_or("", |is_on| if is_on { "yes" } else { OFF }),
+        )
+    };
+    let has_questions = own.own_questions().is_some();
+    let own_questions = html! {
+        label.check { input type="checkbox" name=(OWN_QUESTIONS) value="yes" checked[draft.ticked(OWN_QUESTIONS, "yes", has_questions)]; span { (locale.t("questions-of-zone")) } }
+        (draft.shown(OWN_QUESTIONS, has_questions.then_some("yes")))
+    };
     let slot_minutes = own.own_slot_minutes();
     let title = format!("{}: {}", locale.t("space-rules"), zone.name);
     let home = format!("/admin/spaces/{}", usual.slug);
@@ -118,7 +130,9 @@ async fn shown(
             (meaning(locale, &here.rules, here.slot_minutes))
             div.columns {
                 (draft.choice("slot_minutes", &locale.t("editor-zone-slot"), slot_options(locale, slot_minutes), &slot_minutes.map(|it| it.to_string()).unwrap_or_default()))
-                (draft.choice(RUNNING_SLOT, &locale.t("rule-book-running-slot"), running, is_running))
+                (switch(RUNNING_SLOT, "rule-book-running-slot", usual.rules.book_running_slot.0 == Some(true), own.own_running_slot()))
+                (switch(APPROVAL, "rule-approval", usual.rules.approval.0.is_some(), own.approval.0.flatten()))
+                (switch(PUBLIC_REQUESTS, "rule-public-requests", usual.rules.public_requests.0.is_some(), own.public_requests.0.flatten()))
                 @for rule in &RULES {
                     @let value = own_value(&own, rule.name);
                     @let as_space = inherited(rule.word(locale, here.slot_minutes, (rule.value)(&usual.rules)));
@@ -128,6 +142,7 @@ async fn shown(
                     (draft.choice(&rule.field(), &rule.label(locale), options, &now))
                 }
             }
+            (questions::fields(ctx, own.own_questions().map_or(&[], Vec::as_slice), sent, &own_questions))
             button.main { (locale.t("save")) }
         }
     };
@@ -150,7 +165,18 @@ fn apply(form: &Form, rules: &mut ZoneRules, space: Option<CheckIn>) -> Result<(
     if form.all(RUNNING_SLOT).is_empty() {
         return require_valid(wrong);
     }
-    rules.book_running_slot = Added(Some(form.optional(RUNNING_SLOT).map(|it| it != OFF)));
+    let switch = |name| Some(form.optional(name).map(|it| it != OFF));
+    rules.book_running_slot = Added(switch(RUNNING_SLOT));
+    (rules.approval, rules.public_requests) =
+        (Added(switch(APPROVAL)), Added(switch(PUBLIC_REQUESTS)));
+    if let Some(typed) = questions::of_form(form) {
+        let mut fields = Fields::new();
+        let own = parse_questions(&mut fields, "/rules/questions", &typed);
+        // Questions that were typed are meant, with or without the tick.
+        let is_own = form.optional(OWN_QUESTIONS).is_some()
+            || rules.own_questions().is_none() && !own.is_empty();
+        rules.questions = Added(Some(fields.finish(Some(is_own.then_some(own)))?));
+    }
     let mut notice = |name| number(form, name, 0..=MAX_NOTICE_MINUTES, &mut wrong);
     rules.minimum_notice_minutes = notice("rules/minimum_notice_minutes");
     rules.cancel_notice_minutes = notice("rules/cancel_notice_minutes");

@@ -23,9 +23,10 @@ pub(in crate::admin) enum Group {
 }
 
 /// The lists, in order, each with its id in the page, which is also its message.
-const LISTS: [(Group, &str); 6] = [
+const LISTS: [(Group, &str); 7] = [
     (Group::Late, "today-late"),
     (Group::Of(Attendance::Expected), "today-expected"),
+    (Group::Of(Attendance::Pending), "status-pending"),
     (Group::Of(Attendance::Held), "today-held"),
     (Group::Of(Attendance::Arrived), "today-arrived"),
     (Group::Of(Attendance::NoShow), "today-no-show"),
@@ -70,13 +71,14 @@ pub(super) fn show(screen: &Screen<'_>) -> Markup {
             own.map(|(_, listed)| *listed).collect::<Vec<_>>(),
         )
     });
-    let assigned = assigned(screen);
+    let (assigned, visitors) = (assigned(screen), super::visitors::show(screen));
     let lists: Vec<_> = lists.iter().filter(|(.., list)| !list.is_empty()).collect();
     html! {
         p.today-counts { @for (group, id, list) in &lists { a.bad[*group == Group::Late] href={ "#" (id) } { b { (list.len()) } " " (locale.t(id)) } } }
         div.scroll #today-rows data-keep-scroll tabindex="0" role="region" aria-label=(locale.t("admin-bookings")) {
             @if !screen.today.complete { p.alert { (locale.t("today-incomplete")) } }
-            @if found.is_empty() && assigned.is_empty() { p.lead { (locale.t(if screen.params.q.is_empty() { "today-nobody" } else { "today-no-match" })) } }
+            (visitors)
+            @if found.is_empty() && assigned.is_empty() && visitors.0.is_empty() { p.lead { (locale.t(if screen.params.q.is_empty() { "today-nobody" } else { "today-no-match" })) } }
             @for (group, id, list) in lists {
                 @let shown = if screen.params.list == *id { list.len() } else if group.is_due() { DUE_ROWS } else { OTHER_ROWS };
                 section id=(id) {
@@ -119,7 +121,8 @@ fn row(screen: &Screen<'_>, listed: &Listed, is_due: bool) -> Markup {
                         button.small.main aria-label={ (locale.t("today-check-in")) ": " (occupant_name(ctx, listed)) } { (locale.t("today-check-in")) }
                     }
                 }
-                @if booking.interval.starts() > today.now { (cancel::link(ctx, listed, ctx.back())) }
+                @if booking.is_pending() { a.button.small href={ "/admin/requests#" (booking.id) } { (locale.t("request-decide")) } }
+                @else if booking.interval.starts() > today.now { (cancel::link(ctx, listed, ctx.back())) }
             } }
         }
     }

@@ -5,6 +5,7 @@
 mod lists;
 mod plan;
 mod rooms;
+pub(super) mod visitors;
 mod walk_in;
 
 use axum::{
@@ -196,6 +197,7 @@ async fn whole_page(
                 p.links {
                     a href=(screen.book_url(None)) { (locale.t("book-for")) }
                     (guests::link(ctx, space, None, None))
+                    (crate::meetings::visitors::link(ctx, space))
                 }
             }
             (ignored.show(locale))

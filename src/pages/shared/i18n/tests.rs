@@ -54,6 +54,7 @@ const FAMILIES: &[&str] = &[
     "import-row-",
     "allowance-unit-",
     "allowance-of-",
+    "question-type-",
 ];
 
 /// Endings that code adds to an id that it names.

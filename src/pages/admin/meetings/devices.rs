@@ -1,0 +1,269 @@
+//! The page of displays and doors: adding, pairing and revoking them.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_api::{meetings::wire::device::DeviceRequest, problem::Problem};
+use mesto_booking::{
+    ids::DeviceId,
+    meetings::device::{Device, DeviceKind},
+    spaces::layout::{Desk, DeskKind, Space},
+};
+use mesto_service::{
+    Failure, Write,
+    collation::sort_by_name,
+    meetings::devices::{DeviceChange, ShownDevice},
+};
+
+use crate::{
+    PageError, PageResult,
+    admin::{
+        context::AdminContext,
+        form_problem,
+        inputs::{FormField, error_summary},
+        layout::{Section, page},
+        write_and_redirect,
+    },
+    shared::{
+        calls::{all_spaces, read, write},
+        context::PageContext,
+        form::Form,
+    },
+};
+
+const PATH: &str = "/admin/devices";
+
+/// Each space in use, with its rooms.
+type Places = Vec<(Space, Vec<Desk>)>;
+
+async fn places(ctx: &PageContext) -> Result<Places, Failure> {
+    let mut places = Places::new();
+    for space in all_spaces(ctx)
+        .await?
+        .indexed
+        .value
+        .into_iter()
+        .filter(|it| !it.is_archived())
+    {
+        let whole = read(|consistency| {
+            ctx.service()
+                .space(ctx.viewer(), consistency, space.details.slug.as_str())
+        })
+        .await?
+        .indexed
+        .value;
+        let mut rooms = Vec::from_iter(
+            whole
+                .halls
+                .iter()
+                .flat_map(|(_, desks)| desks)
+                .filter(|it| it.kind() == DeskKind::Room)
+                .cloned(),
+        );
+        sort_by_name(&mut rooms, |it| it.label.as_str());
+        places.push((space, rooms));
+    }
+    Ok(places)
+}
+
+pub(crate) async fn list(admin_ctx: AdminContext) -> PageResult {
+    shown(&admin_ctx, None, None).await
+}
+
+/// `secret` is a code or a token that has just been issued.
+async fn shown(
+    admin_ctx: &AdminContext,
+    secret: Option<Markup>,
+    sent: Option<(&Form, &Problem)>,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let (locale, places, problem) = (
+        &ctx.locale,
+        places(ctx).await?,
+        sent.map(|(_, problem)| problem),
+    );
+    let devices = read(|consistency| ctx.service().devices(admin, consistency)).await?;
+    let typed = |name| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
+    let option = |value: String, word: String| html! { option value=(value) selected[value == typed("place")] { (word) } };
+    let main = html! {
+        h1 { (locale.t("devices")) }
+        @if let Some(secret) = &secret { section.card role="status" { (secret) } } @else { p.lead { (locale.t("devices-why")) } }
+        div.cards { @for device in &devices.indexed.value { (card(ctx, device, &places)) } }
+        form.card.stack method="post" action=(PATH) data-send {
+            (ctx.hidden_fields())
+            h2 { (locale.t("device-add")) }
+            (error_summary(ctx, problem))
+            div.columns {
+                (FormField { name: "name", label: locale.t("name"), kind: "text", value: typed("name"), hint: None, required: true }.show(ctx, problem))
+                label.field { span { (locale.t("where")) }
+                    select name="place" { @for (space, rooms) in &places { optgroup label=(space.details.name) {
+                        @for room in rooms { (option(format!("display {} {}", space.id, room.id), locale.t_with("device-at-room", &[("room", room.label.to_string().into())]))) }
+                        (option(format!("display {}", space.id), locale.t("device-in-lobby")))
+                        (option(format!("door {}", space.id), locale.t("device-door")))
+                    } } }
+                }
+            }
+            label.check { input type="checkbox" name="show_titles" value="yes" checked[!typed("show_titles").is_empty()]; span { (locale.t("device-show-titles")) } }
+            button.main { (locale.t("device-add")) }
+        }
+    };
+    let status = problem.map(|it| it.code().status()).unwrap_or_default();
+    Ok(page(ctx, Section::Devices, locale.t("devices"), &main)
+        .status(status)
+        .once(secret.is_some())
+        .at_index(devices.indexed.index, devices.stale)
+        .show(ctx))
+}
+
+fn card(
+    ctx: &PageContext,
+    ShownDevice { device, is_active }: &ShownDevice,
+    places: &Places,
+) -> Markup {
+    let (locale, settings) = (&ctx.locale, &device.settings);
+    let place = places.iter().find(|(space, _)| space.id == settings.space);
+    let rooms = Vec::from_iter(
+        place
+            .iter()
+            .flat_map(|(_, rooms)| rooms)
+            .filter(|it| settings.desks.contains(&it.id))
+            .map(|it| it.label.as_str()),
+    );
+    let what = match settings.kind {
+        DeviceKind::Door => locale.t("device-door"),
+        DeviceKind::Display if settings.desks.is_empty() => locale.t("device-in-lobby"),
+        DeviceKind::Display => {
+            locale.t_with("device-at-room", &[("room", rooms.join(", ").into())])
+        }
+    };
+    let button = |action: &str, id: &str| {
+        html! {
+            form method="post" action={ (PATH) "/" (device.id) "/" (action) } data-send {
+                (ctx.hidden_fields())
+                @if action == "titles" && !settings.shows_titles { input type="hidden" name="show_titles" value="yes"; }
+                button.small.danger[action == "delete"] aria-label={ (locale.t(id)) ": " (settings.name) } { (locale.t(id)) }
+            }
+        }
+    };
+    html! { section.card {
+        h2.user-text { (settings.name) }
+        p { (what) @if let Some((space, _)) = place { " · " (space.details.name) } }
+        @if !is_active { p.alert { (locale.t("device-inactive")) } }
+        div.actions {
+            @if settings.kind == DeviceKind::Display {
+                (button("pairing", "device-pair"))
+                (button("titles", if settings.shows_titles { "device-hide-titles" } else { "device-show-titles" }))
+            }
+            (button("delete", "device-revoke"))
+        }
+    } }
+}
+
+pub(crate) async fn create(admin_ctx: AdminContext, form: Form) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let (place, keyed) = (form.text("place"), form.write());
+    let mut parts = place.split(' ').map(str::to_owned);
+    let (kind, space) = (
+        parts.next().unwrap_or_default(),
+        parts.next().unwrap_or_default(),
+    );
+    let request = DeviceRequest {
+        name: form.text("name"),
+        kind,
+        space,
+        desks: parts.collect(),
+        show_titles: form.optional("show_titles").is_some(),
+    };
+    let created = async {
+        let wanted = request.parse()?;
+        let (ShownDevice { device, .. }, token) =
+            write(|| ctx.service().create_device(admin, &keyed, &wanted))
+                .await
+                .0?
+                .value;
+        match device.settings.kind {
+            DeviceKind::Display => code(&admin_ctx, device.id, &Write::unkeyed(&ctx.context)).await,
+            DeviceKind::Door => Ok(door_token(ctx, &device, token.reveal())),
+        }
+    };
+    match created.await {
+        Ok(secret) => shown(&admin_ctx, Some(secret), None).await,
+        Err(failure) => {
+            shown(
+                &admin_ctx,
+                None,
+                Some((&form, &form_problem(failure, ctx, &form)?)),
+            )
+            .await
+        }
+    }
+}
+
+fn door_token(ctx: &PageContext, door: &Device, token: &str) -> Markup {
+    html! {
+        p { (ctx.locale.t("device-token")) }
+        p { code.secret { (token) } }
+        p.fine { code { "POST " (ctx.origin()) "/api/v1/spaces/" (door.settings.space) "/entries" } }
+    }
+}
+
+async fn code(
+    AdminContext { ctx, admin, .. }: &AdminContext,
+    device: DeviceId,
+    keyed: &Write,
+) -> Result<Markup, Failure> {
+    let code = write(|| ctx.service().offer_pairing(admin, keyed, device))
+        .await
+        .0?
+        .value
+        .code;
+    Ok(html! {
+        p { (ctx.locale.t_with("device-code", &[("link", format!("{}/display", ctx.origin()).into())])) }
+        p { code.pairing-code { (code.reveal()) } }
+    })
+}
+
+fn device_id(text: &str) -> Result<DeviceId, Failure> {
+    text.parse().map_err(|_| Failure::NotFound("device"))
+}
+
+pub(crate) async fn pair(
+    admin_ctx: AdminContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
+    let code = code(&admin_ctx, device_id(&id)?, &form.write()).await;
+    shown(
+        &admin_ctx,
+        Some(code.map_err(|failure| PageError::of_form(failure, &admin_ctx.ctx, &form))?),
+        None,
+    )
+    .await
+}
+
+pub(crate) async fn switch_titles(
+    AdminContext { ctx, admin, .. }: AdminContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
+    let (id, keyed) = (device_id(&id)?, form.write());
+    let change = DeviceChange {
+        shows_titles: Some(form.optional("show_titles").is_some()),
+        ..DeviceChange::default()
+    };
+    write_and_redirect(&ctx, &form, PATH.to_owned(), || {
+        ctx.service().change_device(&admin, &keyed, id, &change)
+    })
+    .await
+}
+
+pub(crate) async fn delete(
+    AdminContext { ctx, admin, .. }: AdminContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
+    let (id, keyed) = (device_id(&id)?, form.write());
+    write_and_redirect(&ctx, &form, PATH.to_owned(), || {
+        ctx.service().delete_device(&admin, &keyed, id)
+    })
+    .await
+}

@@ -1,0 +1,214 @@
+//! The queue of bookings that await approval.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_api::bookings::wire::info::CancelRequest;
+use mesto_booking::{
+    accounts::account::Role, meetings::approval::Approval, query::MAX_PAGE_ITEMS,
+    text::Notice as Reason,
+};
+use mesto_service::{
+    Failure, Indexed, Staff,
+    bookings::{
+        booking::ShownBooking,
+        booking_list::{BookingList, Listed, Next, Order},
+    },
+};
+
+use crate::{
+    PageError, PageResult,
+    admin::{
+        bookings::who,
+        context::StaffContext,
+        layout::{Section, page},
+        undo,
+    },
+    meetings::attendees,
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        errors,
+        form::Form,
+        notice::Notice,
+    },
+    spaces::booking_id,
+};
+
+pub(in crate::admin) const PATH: &str = "/admin/requests";
+/// How many requests are read, and how many of them, the soonest, are shown.
+const READ_MAX: usize = 2_000;
+const SHOWN_MAX: usize = 100;
+
+/// The pending bookings of the spaces that the caller manages, soonest first.
+pub(in crate::admin) async fn pending(
+    ctx: &PageContext,
+    staff: &Staff,
+) -> Result<Vec<Listed>, Failure> {
+    let space = match staff.caller().map(|it| it.role) {
+        Some(Role::FrontDesk(space)) => Some(space.to_string()),
+        _ => None,
+    };
+    let mut wanted = BookingList {
+        space,
+        hall: None,
+        desk: None,
+        user: None,
+        status: None,
+        approval: Some(Approval::Pending),
+        from: None,
+        to: None,
+        order: Order::Newest(None),
+        limit: MAX_PAGE_ITEMS,
+    };
+    let mut all = Vec::new();
+    loop {
+        let (items, next) =
+            read(|consistency| ctx.service().list_bookings(staff, consistency, &wanted))
+                .await?
+                .indexed
+                .value;
+        all.extend(items);
+        match next {
+            Some(Next::Newest(last)) if all.len() < READ_MAX => {
+                wanted.order = Order::Newest(Some(last))
+            }
+            _ => break,
+        }
+    }
+    all.sort_by_key(|it| {
+        (
+            it.shown.details.booking.interval,
+            it.shown.details.booking.id,
+        )
+    });
+    Ok(all)
+}
+
+pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
+    let (ctx, locale) = (&staff_ctx.ctx, &staff_ctx.ctx.locale);
+    let (all, spaces) = (
+        pending(ctx, &staff_ctx.staff).await?,
+        staff_ctx.spaces().await?,
+    );
+    let mut public = Vec::new();
+    for space in spaces.iter().filter(|it| !it.is_archived()) {
+        let slug = space.details.slug.as_str();
+        let has_rooms = ctx
+            .service()
+            .public_rooms(mesto_service::Consistency::LOCAL, slug, None)
+            .await
+            .is_ok();
+        public.extend(has_rooms.then(|| format!("{}/spaces/{slug}/request", ctx.origin())));
+    }
+    let space_of = |it: &Listed| {
+        spaces
+            .iter()
+            .find(|space| spaces.len() > 1 && space.id == it.shown.details.booking.space)
+            .map(|it| it.details.name.as_str())
+    };
+    let main = html! {
+        h1 { (locale.t("requests")) }
+        p.lead { (locale.t(if all.is_empty() { "requests-none" } else { "requests-why" })) }
+        @for listed in all.iter().take(SHOWN_MAX) { (card(ctx, listed, space_of(listed))) }
+        @if all.len() > SHOWN_MAX { p { (locale.t_with("requests-more", &[("count", (all.len() - SHOWN_MAX).into())])) } }
+        @for link in &public { p.hint { (locale.t("requests-public")) " " a href=(link) { (link) } } }
+    };
+    Ok(page(ctx, Section::Requests, locale.t("requests"), &main).show(ctx))
+}
+
+fn card(ctx: &PageContext, listed: &Listed, space: Option<&str>) -> Markup {
+    let (locale, details, booking) = (
+        &ctx.locale,
+        &listed.shown.details,
+        &listed.shown.details.booking,
+    );
+    let what = format!(
+        "{}, {}",
+        details.desk_label,
+        ctx.interval(booking.interval, &details.time_zone)
+    );
+    let hidden = || html! { (ctx.hidden_fields()) input type="hidden" name="version" value=(booking.version); };
+    html! {
+        section.card.request id=(booking.id) {
+            div {
+                h2 { a href={ "/bookings/" (booking.id) } { (what) } @if let Some(space) = space { " " small { (space) } } }
+                (who(ctx, listed))
+                @if booking.approval.0 == Some(Approval::PendingAgain) { span.tag { (locale.t("request-changed")) } }
+                @if booking.series.is_some() { span.tag { (locale.t("series")) } }
+                div.fine.user-text { (attendees::list(ctx, &details.attendees)) }
+            }
+            form method="post" action={ "/admin/bookings/" (booking.id) "/approve" } data-send {
+                (hidden())
+                button.main.small aria-label={ (locale.t("approve")) ": " (what) } { (locale.t("approve")) }
+            }
+            form.decline method="post" action={ "/admin/bookings/" (booking.id) "/decline" } data-send {
+                (hidden())
+                input type="text" name="reason" maxlength=(Reason::MAX_CHARS) autocomplete="off" placeholder=(locale.t("decline-reason")) aria-label=(locale.t("decline-reason"));
+                button.danger.small aria-label={ (locale.t("decline")) ": " (what) } { (locale.t("decline")) }
+            }
+        }
+    }
+}
+
+pub(crate) async fn approve(
+    staff_ctx: StaffContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
+    let (id, version, keyed) = (
+        booking_id(&id)?,
+        form.text("version").parse().ok(),
+        form.write(),
+    );
+    let approved = write(|| {
+        staff_ctx
+            .ctx
+            .service()
+            .approve(&staff_ctx.staff, &keyed, id, version)
+    })
+    .await
+    .0;
+    after(&staff_ctx, &form, "notice-approved", approved)
+}
+
+pub(crate) async fn decline(
+    staff_ctx: StaffContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
+    let (booking, keyed) = (
+        (booking_id(&id)?, form.text("version").parse().ok()),
+        form.write(),
+    );
+    let reason = CancelRequest {
+        reason: form.optional("reason"),
+    }
+    .parse()?;
+    let declined = write(|| {
+        staff_ctx
+            .ctx
+            .service()
+            .decline(&staff_ctx.staff, &keyed, booking, reason.clone())
+    })
+    .await
+    .0;
+    after(&staff_ctx, &form, "notice-declined", declined)
+}
+
+/// Back to the queue, also if the request was withdrawn, changed or decided meanwhile.
+fn after(
+    staff_ctx: &StaffContext,
+    form: &Form,
+    id: &str,
+    result: Result<Indexed<ShownBooking>, Failure>,
+) -> PageResult {
+    let ctx = &staff_ctx.ctx;
+    let notice = match result {
+        Ok(decided) => undo::message(staff_ctx, id, decided.value)?,
+        Err(failure @ Failure::Refused(_)) => {
+            Notice::new(errors::title(&ctx.locale, &failure.into()))
+        }
+        Err(failure) => return Err(PageError::of_form(failure, ctx, form)),
+    };
+    Ok(notice.at(ctx, PATH, ""))
+}

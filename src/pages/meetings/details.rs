@@ -1,0 +1,215 @@
+//! The details that a desk asks for, in the forms that book it and on a booking's page; and a booking as a calendar file.
+
+use axum::{extract::Path, http::header, response::IntoResponse};
+use maud::{Markup, html};
+use mesto_api::{bookings::wire::info::parse_info, problem::Problem};
+use mesto_booking::{
+    bookings::info::NewInfo,
+    format::Added,
+    ids::{BookingId, DeskId},
+    meetings::question::Question,
+    query::BookingDetails,
+    spaces::layout::DeskKind,
+};
+use mesto_service::{
+    Failure,
+    bookings::booking::{DetailsEdit, Move},
+    meetings::questions::GivenAnswers,
+};
+
+use super::{attendees, questions};
+use crate::{
+    PageError, PageResult,
+    bookings::done,
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        input::alert,
+        layout::{NavItem, Page},
+    },
+    spaces::booking_id,
+};
+
+/// What a desk asks of the visitor who books it.
+#[derive(Debug, Default)]
+pub(crate) struct Asked {
+    pub(crate) questions: Vec<Question>,
+    pub(crate) needs_approval: bool,
+    is_room: bool,
+    is_staff: bool,
+}
+
+impl Asked {
+    /// Nothing, if the desk cannot be read.
+    pub(crate) async fn at(ctx: &PageContext, desk: DeskId) -> Self {
+        let (service, viewer) = (ctx.service(), ctx.viewer());
+        let (Ok(Some((desk, _))), Ok(space)) = (
+            service.desk_with_space(viewer, desk).await,
+            service.rules_at(viewer, desk).await,
+        ) else {
+            return Self::default();
+        };
+        let is_staff = ctx.caller().is_some_and(|it| it.manages(space.id));
+        Self {
+            questions: space.details.questions().to_vec(),
+            needs_approval: space.details.rules.approval.0.is_some() && !is_staff,
+            is_room: desk.kind() == DeskKind::Room,
+            is_staff,
+        }
+    }
+
+    pub(crate) fn answers(&self, form: &Form) -> GivenAnswers {
+        questions::given(form, &self.questions)
+    }
+
+    /// The title and the attendees in the form of a new booking.
+    pub(crate) fn info(form: &Form) -> Result<NewInfo, Failure> {
+        let attendees = Added(Some(attendees::of_form(form)?).filter(|it| !it.is_empty()));
+        Ok(NewInfo {
+            attendees,
+            ..parse_info(form.optional("title").as_deref(), None)?
+        })
+    }
+
+    /// The inputs of the questions. `sent` is the form that was refused.
+    pub(crate) fn question_inputs(
+        &self,
+        ctx: &PageContext,
+        sent: Option<&Form>,
+        problem: Option<&Problem>,
+    ) -> Markup {
+        let given = sent.map(|form| self.answers(form)).unwrap_or_default();
+        questions::inputs(ctx, (&self.questions, !self.is_staff), &given, problem)
+    }
+
+    /// Those, and the attendees of a room.
+    pub(crate) fn inputs(
+        &self,
+        ctx: &PageContext,
+        sent: Option<&Form>,
+        problem: Option<&Problem>,
+    ) -> Markup {
+        html! {
+            (self.question_inputs(ctx, sent, problem))
+            @if self.is_room { (attendees::input(ctx, &sent.map(|form| form.text("attendees")).unwrap_or_default(), problem)) }
+        }
+    }
+
+    /// The note above a button that makes a request and not a booking.
+    pub(crate) fn approval_note(&self, ctx: &PageContext, id: &str) -> Markup {
+        html! { @if self.needs_approval { p.banner.moving { (ctx.locale.t(id)) } } }
+    }
+
+    /// The folded form that changes a booking's answers and attendees. It is open while a required answer is missing.
+    pub(crate) fn editor(&self, ctx: &PageContext, details: &BookingDetails) -> Markup {
+        let is_missing = self.questions.iter().any(|question| {
+            question.is_required && details.answers.iter().all(|it| it.key != question.key)
+        });
+        let inputs = html! {
+            (questions::inputs(ctx, (&self.questions, !self.is_staff), &questions::stored(&details.answers), None))
+            @if self.is_room { (attendees::input(ctx, &attendees::text(&details.attendees), None)) }
+        };
+        html! { @if self.is_room || !self.questions.is_empty() {
+            details open[is_missing] {
+                summary { (ctx.locale.t(if self.questions.is_empty() { "details-invite" } else if self.is_room { "details-change" } else { "details-answer" })) }
+                (form(ctx, details.booking.id, &inputs))
+            }
+        } }
+    }
+}
+
+fn form(ctx: &PageContext, id: BookingId, inputs: &Markup) -> Markup {
+    html! {
+        form.stack method="post" action={ "/bookings/" (id) "/details" } data-send {
+            (ctx.hidden_fields())
+            (inputs)
+            button { (ctx.locale.t("save")) }
+        }
+    }
+}
+
+/// A booking's answers and attendees, as rows of a description list.
+pub(crate) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
+    html! {
+        @for answer in &details.answers { dt.user-text { (answer.label) } dd.who.user-text { (questions::value(&ctx.locale, answer)) } }
+        @if !details.attendees.is_empty() { dt { (ctx.locale.t("attendees")) } dd.who.user-text { (attendees::list(ctx, &details.attendees)) } }
+    }
+}
+
+pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, sent: Form) -> PageResult {
+    let (caller, id, service, keyed) = (
+        ctx.member()?.caller,
+        booking_id(&id)?,
+        ctx.service(),
+        sent.write(),
+    );
+    let booking = read(|consistency| service.booking(&caller, consistency, id))
+        .await?
+        .indexed
+        .value
+        .details
+        .booking;
+    let asked = Asked::at(&ctx, booking.desk).await;
+    let changed = async {
+        let edit = DetailsEdit {
+            title: None,
+            answers: (!asked.questions.is_empty()).then(|| asked.answers(&sent)),
+            attendees: asked
+                .is_room
+                .then(|| attendees::of_form(&sent))
+                .transpose()?,
+        };
+        let stays = Move {
+            booking: id,
+            desk: None,
+            starts_at: None,
+            ends_at: None,
+            expected_version: None,
+        };
+        write(|| service.change_booking(&caller, &keyed, stays, &edit))
+            .await
+            .0
+    };
+    let problem = match changed.await {
+        Ok(_) => return Ok(done(id, "details", false)),
+        Err(failure) if is_about_details(&failure) => Problem::from(failure),
+        Err(failure) => return Err(PageError::of_form(failure, &ctx, &sent)),
+    };
+    let title = ctx.locale.t("details-change");
+    let main = html! { section.narrow { h1 { (title) } (alert(&ctx, Some(&problem))) (form(&ctx, id, &asked.inputs(&ctx, Some(&sent), Some(&problem)))) } };
+    Ok(Page::new(title, NavItem::Bookings, main)
+        .status(problem.code().status())
+        .show(&ctx))
+}
+
+/// Whether other answers or attendees would mend a failure.
+pub(crate) fn is_about_details(failure: &Failure) -> bool {
+    match failure {
+        Failure::Fields(errors) => errors.iter().any(|it| {
+            ["/answers", "/attendees", "/title"]
+                .iter()
+                .any(|own| it.pointer.starts_with(own))
+        }),
+        Failure::Refused(refused) => refused.refusal.code() == "over_capacity",
+        _ => false,
+    }
+}
+
+/// "Add to calendar".
+pub(crate) async fn calendar_file(ctx: PageContext, Path(id): Path<String>) -> PageResult {
+    let (caller, id) = (ctx.member()?.caller, booking_id(&id)?);
+    let calendar = read(|consistency| ctx.service().calendar_of_booking(&caller, consistency, id))
+        .await?
+        .indexed
+        .value;
+    let headers = [
+        (header::CONTENT_TYPE, "text/calendar; charset=utf-8"),
+        (
+            header::CONTENT_DISPOSITION,
+            "attachment; filename=\"booking.ics\"",
+        ),
+        (header::CACHE_CONTROL, "no-store"),
+    ];
+    Ok((headers, calendar.render()).into_response())
+}

@@ -1,0 +1,238 @@
+//! The page of a tablet at a room or in the lobby. Its cookie holds the device's token.
+
+use axum::{
+    Json,
+    http::{HeaderMap, header},
+    response::IntoResponse,
+};
+use maud::{Markup, html};
+use mesto_api::{extract::ClientAddress, problem::Problem};
+use mesto_booking::meetings::device::Device;
+use mesto_service::{
+    Failure,
+    meetings::display::{Action, Meeting, RoomNow, Screen},
+};
+
+use crate::{
+    PageError, PageResult,
+    shared::{
+        calls::write,
+        context::PageContext,
+        errors,
+        form::Form,
+        input::{Input, alert},
+        layout::{NavItem, Page, redirect},
+        links,
+        notice::Notice,
+    },
+};
+
+const PATH: &str = "/display";
+const COOKIE: &str = "mesto_display";
+/// The most later meetings that a room lists.
+const NEXT_MAX: usize = 4;
+
+async fn device(ctx: &PageContext, headers: &HeaderMap) -> Result<Device, Failure> {
+    ctx.set_return_page(PATH);
+    ctx.service()
+        .authenticate_device(ctx.sent_cookie(headers, COOKIE).unwrap_or_default())
+        .await
+}
+
+pub(crate) async fn show(ctx: PageContext, headers: HeaderMap) -> PageResult {
+    let screen = match device(&ctx, &headers)
+        .await
+        .and_then(|it| ctx.service().screen(&it))
+    {
+        Ok(screen) => Some(screen.value),
+        Err(Failure::Unauthenticated) => return Ok(pairing(&ctx, None)),
+        // The script keeps trying, which an error page would not.
+        Err(_) => None,
+    };
+    let main = html! {
+        div #display {
+            p.banner.stale #display-stale role="alert" hidden[screen.is_some()] { (ctx.locale.t("display-stale")) }
+            div #display-live { @if let Some(screen) = &screen { (live(&ctx, screen)) } @else { h1 { (ctx.locale.t("display")) } } }
+        }
+    };
+    let mut response = Page::new(ctx.locale.t("display"), NavItem::Elsewhere, main)
+        .wide()
+        .scripts(&["display.js"])
+        .show(&ctx);
+    response.headers_mut().append(
+        header::SET_COOKIE,
+        ctx.remember(
+            COOKIE,
+            ctx.sent_cookie(&headers, COOKIE).unwrap_or_default(),
+        ),
+    );
+    Ok(response)
+}
+
+/// The part of the page that changes, for its script. `state` differs only when the screen does.
+pub(crate) async fn screen(ctx: PageContext, headers: HeaderMap) -> PageResult {
+    let body = match device(&ctx, &headers)
+        .await
+        .and_then(|it| ctx.service().screen(&it))
+    {
+        Ok(screen) => {
+            let screen = screen.value;
+            let state = format!("{:?} {}", screen.rooms, screen.now.as_ms() / 60_000);
+            serde_json::json!({"state": blake3::hash(state.as_bytes()).to_string(), "live": live(&ctx, &screen).0})
+        }
+        Err(Failure::Unauthenticated) => serde_json::json!({"revoked": true}),
+        Err(failure) => return Err(failure.into()),
+    };
+    // A tablet may never load its page again, so each request renews the cookie.
+    let cookie = ctx.remember(
+        COOKIE,
+        ctx.sent_cookie(&headers, COOKIE).unwrap_or_default(),
+    );
+    Ok((
+        [(header::CACHE_CONTROL, "no-store")],
+        [(header::SET_COOKIE, cookie)],
+        Json(body),
+    )
+        .into_response())
+}
+
+fn live(ctx: &PageContext, screen: &Screen) -> Markup {
+    let title = match &screen.rooms[..] {
+        [room] => room.desk.label.to_string(),
+        _ => screen.space.to_string(),
+    };
+    html! {
+        div.page-head { h1 { (title) } p.clock { (ctx.locale.time(screen.now, &screen.time_zone)) } }
+        div.display-rooms.single[screen.rooms.len() == 1] { @for one in &screen.rooms { (room(ctx, screen, one)) } }
+    }
+}
+
+fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
+    let (locale, zone) = (&ctx.locale, &screen.time_zone);
+    let with_time = |id, at| locale.t_with(id, &[("time", locale.time(at, zone).into())]);
+    let running = room
+        .meetings
+        .first()
+        .filter(|it| it.interval.contains(screen.now));
+    let later = &room.meetings[usize::from(running.is_some())..];
+    let (class, state) = match (running, later.first()) {
+        (Some(meeting), _) => ("taken", with_time("display-taken", meeting.interval.ends())),
+        _ if !room.is_in_use => ("shut", locale.t("display-closed")),
+        (None, Some(next)) => (
+            "free",
+            with_time("display-free-until", next.interval.starts()),
+        ),
+        (None, None) => ("free", locale.t("display-free")),
+    };
+    let about = |it: &Meeting| {
+        html! {
+            strong { (locale.span(it.interval, zone)) } @if let Some(title) = &it.title { " " span.user-text { (title) } }
+            @if it.is_checked_in { " " span.tag.free { (locale.t("today-arrived")) } }
+        }
+    };
+    html! {
+        section class={ "card " (class) } {
+            h2 { @if screen.rooms.len() > 1 { span { (room.desk.label) } } (state) }
+            @if let Some(meeting) = running { p { (about(meeting)) } }
+            div.actions { @for action in &room.actions {
+                @let (name, id, at, label) = match *action {
+                    Action::CheckIn(id) => ("check-in", id.to_string(), screen.now, locale.t("today-check-in")),
+                    Action::Book(id, at) => ("book", id.to_string(), at, with_time("display-book", at)),
+                    Action::Extend(id, at) => ("extend", id.to_string(), at, with_time("extend-to", at)),
+                    Action::End(id, at) => ("end", id.to_string(), at, with_time("end-at", at)),
+                };
+                form method="post" action={ (PATH) "/press" } data-send {
+                    (ctx.hidden_fields())
+                    input type="hidden" name="action" value=(name);
+                    input type="hidden" name="id" value=(id);
+                    input type="hidden" name="at" value=(links::instant(at));
+                    button.main[matches!(name, "check-in" | "book")] { (label) }
+                }
+            } }
+            @if !later.is_empty() {
+                h3 { (locale.t("display-next")) }
+                ul { @for meeting in later.iter().take(if room.actions.is_empty() { usize::MAX } else { NEXT_MAX }) { li { (about(meeting)) } } }
+            }
+        }
+    }
+}
+
+pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> PageResult {
+    let (id, at, keyed) = (
+        form.text("id"),
+        links::instant_in_query(&form.text("at")),
+        form.write(),
+    );
+    let action = || match form.text("action").as_str() {
+        "check-in" => Some(Action::CheckIn(id.parse().ok()?)),
+        "book" => Some(Action::Book(id.parse().ok()?, at?)),
+        "extend" => Some(Action::Extend(id.parse().ok()?, at?)),
+        "end" => Some(Action::End(id.parse().ok()?, at?)),
+        _ => None,
+    };
+    let pressed = async {
+        let (device, action) = (
+            device(&ctx, &headers).await?,
+            action().ok_or(Failure::NotFound("page"))?,
+        );
+        write(|| ctx.service().press(&device, &keyed, action))
+            .await
+            .0
+    };
+    match pressed.await {
+        Ok(_) | Err(Failure::Unauthenticated) => Ok(redirect(PATH, Vec::new())),
+        Err(failure @ (Failure::Refused(_) | Failure::NotFound(_) | Failure::Fields(_))) => {
+            Ok(Notice::new(errors::title(&ctx.locale, &failure.into())).at(&ctx, PATH, ""))
+        }
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
+    }
+}
+
+fn pairing(ctx: &PageContext, problem: Option<&Problem>) -> axum::response::Response {
+    let locale = &ctx.locale;
+    let code = Input {
+        name: "code",
+        label: locale.t("display-code"),
+        kind: "text",
+        complete: "off",
+        value: String::new(),
+        hint: None,
+        required: true,
+    };
+    let main = html! { section.narrow {
+        h1 { (locale.t("display-pair")) }
+        p.lead { (locale.t("display-pair-why")) }
+        (alert(ctx, problem))
+        form.stack method="post" action=(PATH) data-send {
+            (ctx.hidden_fields())
+            (code.show_at(ctx, problem, true))
+            button.main { (locale.t("display-pair")) }
+        }
+    } };
+    Page::new(locale.t("display-pair"), NavItem::Elsewhere, main)
+        .status(problem.map(|it| it.code().status()).unwrap_or_default())
+        .show(ctx)
+}
+
+pub(crate) async fn pair(
+    ctx: PageContext,
+    ClientAddress(client): ClientAddress,
+    form: Form,
+) -> PageResult {
+    let (code, keyed) = (form.text("code"), form.write());
+    match write(|| ctx.service().pair(client, &keyed, &code)).await.0 {
+        Ok(token) => Ok(redirect(PATH, vec![ctx.remember(COOKIE, token.reveal())])),
+        Err(Failure::Refused(_)) => Ok(pairing(
+            &ctx,
+            Some(
+                &Failure::field(
+                    "/code",
+                    "unknown_code",
+                    "the code is wrong, used or expired",
+                )
+                .into(),
+            ),
+        )),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
+    }
+}
