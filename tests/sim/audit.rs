@@ -9,6 +9,7 @@ mod guests;
 mod images;
 mod keys;
 mod ledger;
+mod meetings;
 mod memberships;
 mod reminders;
 mod removal;
@@ -33,6 +34,7 @@ use mesto_booking::{
     ids::{BookingId, DeskId, SpaceId, UserId, WaitId, ZoneId},
     ledger::Head,
     mail::Preferences,
+    meetings::approval::Approval,
     memberships::plan::MembershipPlan,
     query::{self, Blocked, Stay, Taken},
     spaces::layout::DeskKind,
@@ -48,6 +50,7 @@ use self::groups::GroupsAndSeries;
 use self::guests::{BOOKING_INFO, GUEST_EXPIRES, GUEST_OF_HOST, Guests};
 use self::images::{IMAGE, IMAGE_CHUNK, Images};
 use self::ledger::Ledger;
+use self::meetings::Meetings;
 use self::reminders::Reminders;
 use self::rules::{Blocks, check_zone};
 use self::statistics::Place;
@@ -128,15 +131,17 @@ pub(crate) fn audit(world: &World) {
         stored_state.check_rules()?;
         stored_state.ledger.check(&stored_state.bookings)?;
         statistics::check(&stored_state.counts, stored_state.bookings.values())?;
+        stored_state.meetings.check(&stored_state, *now_ms)?;
         stored_state.check_timers(*now_ms)?;
         let days = query::settings(&store).anonymize_after_days.0;
         retention::check_pass(&stored_state.bookings, &stored_state.timers, days, *now_ms)?;
-        for _ in stored_state
-            .bookings
-            .values()
-            .filter(|it| it.is_anonymous())
-        {
-            world.shared.count(Event::Anonymized);
+        for booking in stored_state.bookings.values() {
+            if booking.is_anonymous() && !booking.is_guest() {
+                world.shared.count(Event::Anonymized);
+            }
+            if booking.approval.0 == Some(Approval::Expired) {
+                world.shared.count(Event::RequestExpired);
+            }
         }
         let rotated = world.clients.rotated_data_key.lock();
         keys::check(&store, &world.shared.data_keys, rotated.as_deref())?;
@@ -179,6 +184,7 @@ pub(crate) fn look_at(shared: &Shared, id: NodeId, running: &Running) {
         stored_state.check_sheets()?;
         stored_state.check_rules()?;
         statistics::check(&stored_state.counts, stored_state.bookings.values())?;
+        stored_state.meetings.check(&stored_state, now_ms)?;
         stored_state.check_timers(now_ms)?;
         stored_state.check_waits(now_ms)?;
         stored_state.check_reminders(shared, now_ms)?;
@@ -230,6 +236,7 @@ struct Stored {
     groups_and_series: GroupsAndSeries,
     guests: Guests,
     images: Images,
+    meetings: Meetings,
     counts: BTreeMap<Place, Counts>,
     timers: Timers,
     waits: Waits,
@@ -365,6 +372,7 @@ impl Stored {
                     self.blocks.sheets.insert(row);
                 }
             }
+            meetings::PENDING..=meetings::DEVICE_BY_SECRET => self.meetings.take(key, value)?,
             _ => self.charges.take(key, value)?,
         }
         Ok(())
@@ -394,7 +402,12 @@ impl Stored {
     fn check_timers(&self, now_ms: u64) -> Result<(), String> {
         self.images.check(&self.timers)?;
         self.charges.check_timers(&self.users, &self.timers.0)?;
-        retention::check(&self.bookings, &self.groups_and_series, now_ms)?;
+        retention::check(
+            &self.bookings,
+            &self.groups_and_series,
+            &self.ledger.records,
+            now_ms,
+        )?;
         let waits = &self.waits.waits;
         let told = (&self.ledger.head, &self.ledger.records[..]);
         self.timers

@@ -14,6 +14,7 @@ mod identity;
 mod images;
 mod imports;
 mod maintenance;
+mod meetings;
 pub(crate) mod memberships;
 mod removal;
 mod requests;

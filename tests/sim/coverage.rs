@@ -149,6 +149,7 @@ events! {
     HoldConfirmed = "waitlist: hold confirmed";
     HeldMoved = "waitlist: what was held was moved";
     HoldExpired = "waitlist: hold expired";
+    RequestExpired = "approval: nobody decided in time";
     Email = "mail: emails";
     EmailTwice = "mail: emails twice";
     EmailFailed = "mail: emails failed";

@@ -11,11 +11,12 @@ use std::time::Duration;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use mesto_booking::{
-    Instant,
-    accounts::identity::Identity,
+    Instant, Store,
+    accounts::{account::Role, identity::Identity},
     ids::EmailId,
-    ledger::EventKind,
+    ledger::{Event, EventKind},
     mail::{self, OutageCause, Trouble},
+    meetings::approval::Approval,
     query,
 };
 use mesto_service::mail::{Email, SendError, Transport};
@@ -105,6 +106,26 @@ pub(crate) struct MailCounts {
     pub(crate) failed: usize,
 }
 
+/// Whether an event has demanded an email to the front desk or a host ever since it happened.
+fn demands_meeting_email(store: &dyn Store, event: &Event, now: Instant) -> bool {
+    let is_demanded = match event.kind {
+        EventKind::StaffEmailDue { booking, user } => query::booking(store, booking)
+            .zip(query::user(store, user))
+            .is_some_and(|(booking, user)| {
+                booking.approval.0 == Some(Approval::Pending)
+                    && user.role == Role::FrontDesk(booking.space)
+            }),
+        EventKind::AttendeeArrived { booking, number } => {
+            query::attendee(store, booking, number).is_some_and(|it| it.is_invited())
+        }
+        EventKind::VisitorArrived { visitor } => {
+            query::visitor(store, visitor).is_some_and(|it| it.host.is_some())
+        }
+        _ => false,
+    };
+    is_demanded && now <= event.at.plus_ms(mail::MAX_AGE_MS)
+}
+
 /// Holds what was carried against the ledger of a node's state.
 pub(crate) fn check(
     pairs: &[(Vec<u8>, Vec<u8>)],
@@ -120,6 +141,7 @@ pub(crate) fn check(
         let event = &record.event;
         if mail::notification(&store, event, now).is_none()
             && mail::invitee(&store, event).is_none()
+            && !demands_meeting_email(&store, event, now)
         {
             continue;
         }
@@ -151,7 +173,9 @@ pub(crate) fn check(
                         Identity::Invited { .. }
                             | Identity::TeamInvitationMade { .. }
                             | Identity::PassGiven { .. }
-                    )
+                    ) | EventKind::StaffEmailDue { .. }
+                        | EventKind::AttendeeArrived { .. }
+                        | EventKind::VisitorArrived { .. }
                 )
         };
         if !event.is_some_and(|event| calls_for_email(event.kind)) {

@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::{
+    Actor,
     bookings::booking::Booking,
     ids::{BookingId, UserId},
     instant::DAY_MS,
+    ledger::{EventKind, Record},
 };
 
 use super::groups::GroupsAndSeries;
@@ -21,10 +23,17 @@ const STEP_PAUSE_MS: u64 = 1_000;
 pub(super) fn check(
     bookings: &BTreeMap<BookingId, Booking>,
     stored: &GroupsAndSeries,
+    records: &[Record],
     now_ms: u64,
 ) -> Result<(), String> {
     for booking in bookings.values().filter(|booking| booking.is_anonymous()) {
-        if booking.interval.ends().as_ms() + DAYS.start() * DAY_MS > now_ms {
+        // The system books for the guests of displays and public requests, who never had a host.
+        let is_by_system = |Record { event, .. }: &Record| {
+            event.actor == Actor::System
+                && matches!(event.kind, EventKind::Booked { booking: id, .. } if id == booking.id)
+        };
+        let had_user = !(booking.is_guest() && records.iter().any(is_by_system));
+        if had_user && booking.interval.ends().as_ms() + DAYS.start() * DAY_MS > now_ms {
             return Err(format!("{} is anonymous too early", booking.id));
         }
     }

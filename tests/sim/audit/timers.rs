@@ -9,10 +9,11 @@ use mesto_booking::{
     bookings::{booking::Booking, waitlist::Wait},
     ids::{BookingId, WaitId},
     ledger::{EventKind, Head, Record},
+    meetings::device::EARLY_ENTRY_MS,
 };
 
 use crate::audit::{
-    charges, guests::GUEST_EXPIRES, images::IMAGE_EXPIRES, reminders::Reminders,
+    charges, guests::GUEST_EXPIRES, images::IMAGE_EXPIRES, meetings, reminders::Reminders,
     retention::ANONYMIZE,
 };
 
@@ -23,6 +24,7 @@ const WAIT_ENDS: u8 = 3;
 const REMINDER: u8 = 5;
 const REMINDED: u8 = 6;
 const SWEEP_REPLIES: u8 = 32;
+const REQUEST_EXPIRES: u8 = 48;
 
 /// The timers, as their keys say: due, kind, id.
 #[derive(Default)]
@@ -37,7 +39,7 @@ impl Timers {
         self.0.insert((number(1), key[9], number(10)));
     }
 
-    /// There is a timer for each booking to which somebody must come yet, for each that is held or to be reminded of, for each
+    /// There is a timer for each booking to which somebody must come yet, for each that is held, pending or to be reminded of, for each
     /// start to come that somebody was reminded of, and for each who waits, and no other; none is overdue.
     pub(crate) fn check(
         &self,
@@ -48,7 +50,15 @@ impl Timers {
         now_ms: u64,
     ) -> Result<(), String> {
         let mut wanted = BTreeSet::new();
+        let (mut device_used_at, mut came_at_device) = (None, BTreeSet::new());
         for Record { event, .. } in records {
+            match event.kind {
+                EventKind::DeviceUsed { .. } => device_used_at = Some(event.index),
+                EventKind::CheckedIn { booking, .. } if device_used_at == Some(event.index) => {
+                    came_at_device.insert(booking);
+                }
+                _ => {}
+            }
             if let EventKind::ReminderDue {
                 booking, interval, ..
             } = event.kind
@@ -58,7 +68,11 @@ impl Timers {
             }
         }
         for booking in bookings.values() {
-            check_booking(booking)?;
+            check_booking(booking, came_at_device.contains(&booking.id))?;
+            if booking.is_pending() {
+                let starts_ms = booking.interval.starts().as_ms();
+                wanted.insert((starts_ms, REQUEST_EXPIRES, booking.id.number()));
+            }
             let is_awaited = booking.is_active() && booking.checked_in_at.is_none();
             if let Some(window) = booking.check_in.filter(|_| is_awaited) {
                 wanted.insert((window.ends().as_ms(), NO_SHOW, booking.id.number()));
@@ -77,7 +91,7 @@ impl Timers {
         }
         // These have audits of their own, or belong to no record.
         let others = [GUEST_EXPIRES, IMAGE_EXPIRES, ANONYMIZE, SWEEP_REPLIES];
-        let others = [&others[..], &charges::TIMERS].concat();
+        let others = [&others[..], &charges::TIMERS, &meetings::TIMERS].concat();
         wanted.extend(self.0.iter().filter(|(_, kind, _)| others.contains(kind)));
         if wanted != self.0 {
             return Err("the timers are not what the bookings ask for".to_owned());
@@ -86,14 +100,21 @@ impl Timers {
         if head.next_due.map(Instant::as_ms) != first {
             return Err("the head does not know which timer is due first".to_owned());
         }
-        match first {
-            Some(due) if due <= now_ms => Err(format!("at {now_ms} something due at {due} waits")),
+        // The index of staff is filled in steps, each of which is due at once.
+        match self
+            .0
+            .iter()
+            .find(|it| (it.0, it.1) != (now_ms, meetings::INDEX_STAFF))
+        {
+            Some(&(due, ..)) if due <= now_ms => {
+                Err(format!("at {now_ms} something due at {due} waits"))
+            }
             _ => Ok(()),
         }
     }
 }
 
-fn check_booking(booking: &Booking) -> Result<(), String> {
+fn check_booking(booking: &Booking, came_at_device: bool) -> Result<(), String> {
     let id = booking.id;
     let (came, released) = (booking.checked_in_at, booking.released_at);
     // The front desk records a guest's arrival whatever the window says.
@@ -103,7 +124,13 @@ fn check_booking(booking: &Booking) -> Result<(), String> {
     let Some(window) = booking.check_in else {
         // A user who books by the code of a desk is checked in, whether that is asked or not.
         let is_walk_in = |came: &Instant| *came == booking.created_at;
-        return match came.filter(|came| !is_walk_in(came)).or(released) {
+        // So is one who comes to a display or door, from shortly before the start.
+        let entry = booking.interval.starts().minus_ms(EARLY_ENTRY_MS)..booking.interval.ends();
+        let is_let_in = |came: &Instant| came_at_device && entry.contains(came);
+        return match came
+            .filter(|came| !is_walk_in(came) && !is_let_in(came))
+            .or(released)
+        {
             Some(_) => Err(format!("nobody asked that somebody comes to {id}")),
             None => Ok(()),
         };

@@ -14,7 +14,7 @@ use super::{Client, FIRST_SLOT, instant, view};
 use crate::http::Request;
 
 /// The first slot of the day after the one that clients fight for.
-const SLOT: u64 = FIRST_SLOT + 24;
+pub(super) const SLOT: u64 = FIRST_SLOT + 24;
 
 pub(super) struct Annex {
     pub(super) slug: String,
@@ -26,6 +26,11 @@ pub(super) struct Annex {
 impl Client {
     /// Makes a space with one hall, `Main`, whose desks can be booked by their codes.
     pub(super) async fn annex(&mut self) -> Option<Annex> {
+        self.annex_with(|_| ()).await
+    }
+
+    /// As [`Self::annex`], with a change to the space's document.
+    pub(super) async fn annex_with(&mut self, change: impl FnOnce(&mut Value)) -> Option<Annex> {
         let slug = format!("annex-{}", self.key());
         let path = format!("/api/v1/admin/spaces/{slug}");
         let mut document = super::space_document(2, 30);
@@ -35,6 +40,7 @@ impl Client {
             document["opening_hours"][day] = json!([["00:00", "24:00"]]);
         }
         document["halls"].as_array_mut()?.truncate(1);
+        change(&mut document);
         let made = self
             .order(Request::new("PUT", &path).body(document))
             .await?
@@ -266,6 +272,10 @@ impl Client {
     }
 }
 
-fn post(path: &str, body: Value) -> Request {
-    Request::new("POST", format!("/api/v1/{path}")).body(body)
+pub(super) fn call(method: &'static str, path: &str) -> Request {
+    Request::new(method, format!("/api/v1/{path}"))
+}
+
+pub(super) fn post(path: &str, body: Value) -> Request {
+    call("POST", path).body(body)
 }

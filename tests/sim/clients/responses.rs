@@ -111,7 +111,7 @@ pub(super) fn view(body: &Value) -> Option<BookingView> {
 }
 
 /// An instant on the wire, in hours since the epoch.
-fn hour(text: &Value) -> Option<u64> {
+pub(super) fn hour(text: &Value) -> Option<u64> {
     let at: Timestamp = text.as_str()?.parse().ok()?;
     u64::try_from(at.as_second() / 3_600).ok()
 }

@@ -2,16 +2,9 @@
 
 use serde_json::{Value, json};
 
+use super::annex::{SLOT, call};
 use super::identity::text;
-use super::{Client, FIRST_SLOT, instant};
-use crate::http::Request;
-
-/// The first slot of the day after the one that clients fight for.
-const SLOT: u64 = FIRST_SLOT + 24;
-
-fn call(method: &'static str, path: &str) -> Request {
-    Request::new(method, format!("/api/v1/{path}"))
-}
+use super::{Client, instant};
 
 impl Client {
     /// A manager invites a member, and both use up the team's hours and a pass. Half of the stories leave the team and the pass in place.

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 18;
+const STORIES: u64 = 23;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -62,6 +62,7 @@ impl Client {
             14 => self.change_config().await,
             15 => self.undo_and_change_time_zone().await,
             16 => self.share_allowances().await,
+            17..22 => self.meeting_story(story - 17).await,
             _ => self.suspend_by_old_command().await,
         }
     }

@@ -1,5 +1,6 @@
-//! Routes that only simulated nodes have. Each enters the product just behind an exchange that needs a real socket.
+//! Routes that only simulated nodes have. Each enters the product just behind an exchange that needs a real socket or a browser.
 
+use std::net::Ipv4Addr;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -11,7 +12,7 @@ use bytes::Bytes;
 use mesto_booking::{codec, decode_reply};
 use mesto_raft::{Node, Receive};
 use mesto_service::{
-    Context, Failure, Service,
+    Context, Failure, Service, Write,
     accounts::sso::sign_in::{Attempt, Started},
     accounts::tokens::SecretToken,
 };
@@ -23,6 +24,10 @@ pub(crate) const PROPOSE: &str = "/simulation/propose";
 pub(crate) const ACME: &str = "/simulation/acme";
 /// Finishes a sign-in that an identity provider has vouched for. The body is what the browser's cookie holds, as JSON.
 pub(crate) const SIGN_IN: &str = "/simulation/sign-in";
+/// Pairs a display by the code in the body, and returns its token.
+pub(crate) const PAIR: &str = "/simulation/pair";
+/// Presses the first button of a kind that a display shows. The body is the display's token and the name of the `Action`.
+pub(crate) const PRESS: &str = "/simulation/press";
 
 /// Passes the body to the node's receiver of newcomers, which they would reach over TLS.
 pub(crate) const JOIN: &str = "/simulation/join";
@@ -35,6 +40,8 @@ pub(super) fn router(service: Arc<Service>, node: &Node) -> Router {
         .route(PROPOSE, post(propose))
         .route(ACME, post(put_acme_record))
         .route(SIGN_IN, post(sign_in))
+        .route(PAIR, post(pair))
+        .route(PRESS, post(press))
         .with_state(service)
         .route(JOIN, post(join).with_state(newcomers))
 }
@@ -86,6 +93,34 @@ async fn sign_in(State(service): State<Arc<Service>>, Json(started): Json<Starte
         Ok(Err(stopped)) => refused(&format!("{stopped:?}")),
         Err(failure) => failed(&failure),
     }
+}
+
+async fn pair(State(service): State<Arc<Service>>, Json(code): Json<String>) -> Answer {
+    let write = Write::unkeyed(&Context::new("simulation"));
+    let token = service
+        .pair(Ipv4Addr::LOCALHOST.into(), &write, &code)
+        .await;
+    token.map_or_else(|failure| failed(&failure), |it| done(it.reveal().into()))
+}
+
+async fn press(
+    State(service): State<Arc<Service>>,
+    Json((token, button)): Json<(String, String)>,
+) -> Answer {
+    let pressed = async {
+        let display = service.authenticate_device(&token).await?;
+        let rooms = service.screen(&display)?.value.rooms;
+        let action = rooms
+            .into_iter()
+            .flat_map(|room| room.actions)
+            .find(|it| format!("{it:?}").starts_with(&button))
+            .ok_or(Failure::NotFound("button"))?;
+        let write = Write::unkeyed(&Context::new("simulation"));
+        service.press(&display, &write, action).await
+    };
+    pressed
+        .await
+        .map_or_else(|failure| failed(&failure), |_| done(Value::Null))
 }
 
 fn done(body: Value) -> Answer {

@@ -1,0 +1,198 @@
+//! Audits meetings: a request is decided once and before its start, and the indexes and timers agree with the records.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use mesto_booking::{
+    Actor, Instant,
+    accounts::account::Role,
+    codec,
+    ids::{BookingId, UserId},
+    instant::DAY_MS,
+    ledger::{EventKind, Record},
+    meetings::{approval::Approval, attendee::Attendee, device::Device, visitor::Visitor},
+};
+
+use super::Stored;
+
+/// The kinds of keys, as their first byte says.
+pub(super) const PENDING: u8 = 0xc0;
+const PUBLIC_PENDING: u8 = 0xc1;
+const BOOKING_BY_REQUEST: u8 = 0xc2;
+const STAFF: u8 = 0xc3;
+const IS_STAFF_INDEXED: u8 = 0xc4;
+const ANNOUNCED_REQUESTS: u8 = 0xc5;
+const ATTENDEE: u8 = 0xc6;
+const BOOKING_OF_ATTENDEE: u8 = 0xc7;
+const VISITOR: u8 = 0xc8;
+const VISITOR_OF_DAY: u8 = 0xc9;
+const VISITOR_OF_HOST: u8 = 0xca;
+const DEVICE: u8 = 0xcb;
+pub(super) const DEVICE_BY_SECRET: u8 = 0xcc;
+
+/// The kinds of timers, as their keys say.
+pub(super) const INDEX_STAFF: u8 = 49;
+const ATTENDEES_EXPIRE: u8 = 50;
+const VISITOR_EXPIRES: u8 = 51;
+pub(super) const TIMERS: [u8; 3] = [INDEX_STAFF, ATTENDEES_EXPIRE, VISITOR_EXPIRES];
+
+#[derive(Default)]
+pub(super) struct Meetings {
+    attendees: Vec<(BookingId, Attendee)>,
+    visitors: Vec<Visitor>,
+    devices: Vec<Device>,
+    staff: Vec<UserId>,
+    is_staff_indexed: bool,
+    /// The rows of the other indexes, each a key followed by its value.
+    rows: BTreeSet<Vec<u8>>,
+}
+
+impl Meetings {
+    pub(super) fn take(&mut self, key: &[u8], value: &[u8]) -> Result<(), codec::DecodeError> {
+        let id = || u64::from_be_bytes(key[1..9].try_into().unwrap_or_default());
+        match key[0] {
+            ATTENDEE => self
+                .attendees
+                .push((BookingId::from_number(id()), codec::decode(value)?)),
+            VISITOR => self.visitors.push(codec::decode(value)?),
+            DEVICE => self.devices.push(codec::decode(value)?),
+            STAFF => self.staff.push(UserId::from_number(id())),
+            IS_STAFF_INDEXED => self.is_staff_indexed = true,
+            ANNOUNCED_REQUESTS => {}
+            _ => self.rows.extend([[key, value].concat()]),
+        }
+        Ok(())
+    }
+
+    pub(super) fn check(&self, stored: &Stored, now_ms: u64) -> Result<(), String> {
+        let now = Instant::from_ms(now_ms);
+        check_approvals(stored, now)?;
+        self.check_indexes(stored)?;
+        self.check_erasure(stored, now)
+    }
+
+    fn check_indexes(&self, stored: &Stored) -> Result<(), String> {
+        let mut rows = BTreeSet::new();
+        let mut add =
+            |kind: u8, parts: &[&[u8]]| rows.insert([vec![kind], parts.concat()].concat());
+        let bytes = u64::to_be_bytes;
+        for booking in stored.bookings.values().filter(|it| it.is_pending()) {
+            let id = bytes(booking.id.number());
+            add(PENDING, &[&id]);
+            if booking.has_no_host() {
+                add(PUBLIC_PENDING, &[&bytes(booking.space.number()), &id]);
+            }
+        }
+        for (id, info) in &stored.guests.infos {
+            if let Some(token) = info.request_token.0 {
+                add(BOOKING_BY_REQUEST, &[token.expose(), &codec::encode(id)]);
+            }
+        }
+        for (booking, attendee) in &self.attendees {
+            if let Some(user) = attendee.user {
+                add(
+                    BOOKING_OF_ATTENDEE,
+                    &[&bytes(user.number()), &bytes(booking.number())],
+                );
+            }
+        }
+        for visitor in &self.visitors {
+            let id = bytes(visitor.id.number());
+            let day = visitor.expected_at.day().number().to_be_bytes();
+            add(VISITOR_OF_DAY, &[&bytes(visitor.space.number()), &day, &id]);
+            if let Some(host) = visitor.host {
+                add(VISITOR_OF_HOST, &[&bytes(host.number()), &id]);
+            }
+        }
+        for device in &self.devices {
+            let id = codec::encode(&device.id);
+            add(DEVICE_BY_SECRET, &[device.token.expose(), &id]);
+            if let Some(pairing) = device.pairing {
+                add(DEVICE_BY_SECRET, &[pairing.code.expose(), &id]);
+            }
+        }
+        if let Some(row) = rows.symmetric_difference(&self.rows).next() {
+            return Err(format!(
+                "records and indexes of meetings differ in {row:02x?}"
+            ));
+        }
+        let is_filled =
+            self.is_staff_indexed && stored.timers.0.iter().all(|it| it.1 != INDEX_STAFF);
+        let mut staff = stored
+            .users
+            .values()
+            .filter(|it| it.is_active() && it.role != Role::Member);
+        match staff.find(|it| is_filled && !self.staff.contains(&it.id)) {
+            Some(user) => Err(format!("{} is not in the index of staff", user.id)),
+            None => Ok(()),
+        }
+    }
+
+    /// No attendee or visitor belongs to an erased account, and a timer looks at each one daily once the visit is over.
+    fn check_erasure(&self, stored: &Stored, now: Instant) -> Result<(), String> {
+        let is_sound = |user: Option<UserId>, timer: (u8, u64), over: Instant| {
+            let latest_ms = over.max(now).as_ms() + DAY_MS;
+            let mut timers = stored.timers.0.iter();
+            user.is_none_or(|id| stored.users.get(&id).is_some_and(|it| it.email.is_some()))
+                && timers.any(|&(due_ms, kind, id)| (kind, id) == timer && due_ms <= latest_ms)
+        };
+        for (id, attendee) in &self.attendees {
+            let booking = stored.bookings.get(id).filter(|it| it.info.0.is_some());
+            let booking = booking.ok_or(format!("{id} does not know of its attendees"))?;
+            let over = booking.cancelled_at.unwrap_or(booking.interval.ends());
+            if !is_sound(attendee.user, (ATTENDEES_EXPIRE, id.number()), over) {
+                return Err(format!("an attendee of {id} is kept for too long"));
+            }
+        }
+        for it in &self.visitors {
+            if !is_sound(it.host, (VISITOR_EXPIRES, it.id.number()), it.expected_at) {
+                return Err(format!("{} is kept for too long", it.id));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Replays the approvals in the ledger. No simulated booking moves from a desk that needs approval to one that does not.
+fn check_approvals(stored: &Stored, now: Instant) -> Result<(), String> {
+    let mut replayed = BTreeMap::<BookingId, Approval>::new();
+    for Record { event, .. } in &stored.ledger.records {
+        let Some(id) = event.kind.booking() else {
+            continue;
+        };
+        let old = replayed.get(&id).copied();
+        let new = match (&event.kind, old.is_some_and(Approval::is_pending)) {
+            (EventKind::ApprovalRequested { .. }, false) if old.is_none() => Approval::Pending,
+            (EventKind::ApprovalRequested { .. }, false) => Approval::PendingAgain,
+            (EventKind::Approved { .. }, true) => Approval::Approved,
+            (EventKind::Declined { .. }, true) if event.actor == Actor::System => Approval::Expired,
+            (EventKind::Declined { .. }, true) => Approval::Declined,
+            (EventKind::Cancelled { .. }, true) => Approval::Withdrawn,
+            (EventKind::Approved { .. } | EventKind::Declined { .. }, false)
+            | (EventKind::CheckedIn { .. }, true) => {
+                return Err(format!("{event:?} happened to a booking that was {old:?}"));
+            }
+            _ => continue,
+        };
+        replayed.insert(id, new);
+    }
+    for (id, booking) in &stored.bookings {
+        let starts = booking.interval.starts();
+        let is_possible = match booking.approval.0 {
+            Some(Approval::Pending | Approval::PendingAgain) => {
+                booking.is_active() && booking.checked_in_at.is_none() && now < starts
+            }
+            Some(Approval::Declined | Approval::Withdrawn) => {
+                booking.cancelled_at.is_some_and(|at| at < starts)
+            }
+            Some(Approval::Expired) => booking.cancelled_at.is_some_and(|at| at >= starts),
+            Some(Approval::Approved) | None => true,
+        };
+        let told = replayed.get(id).copied();
+        if !is_possible || told != booking.approval.0 {
+            return Err(format!(
+                "the ledger says {told:?} at {now:?} of {booking:?}"
+            ));
+        }
+    }
+    Ok(())
+}

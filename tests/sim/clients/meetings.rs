@@ -1,0 +1,294 @@
+//! Meetings and changes of a series, each in an annex with two rooms. `audit/meetings.rs` checks the outcome.
+
+use serde_json::{Value, json};
+
+use super::annex::{Annex, SLOT, call, post};
+use super::identity::text;
+use super::responses::hour;
+use super::state::Received;
+use super::{Client, PATIENCE_MS, instant, view};
+use crate::http::Request;
+use crate::machine::routes;
+
+const CHECK: &str = "meetings";
+
+impl Client {
+    pub(super) async fn meeting_story(&mut self, story: u64) -> Option<()> {
+        let ended = match story {
+            0 => self.decide_requests().await,
+            1 => self.request_as_outsider().await,
+            2 => self.receive_attendees_and_visitors().await,
+            3 => self.use_devices().await,
+            _ => self.change_monthly_series().await,
+        };
+        // Several steps share a kind of command, so the count of commands would not miss them.
+        if ended.is_none() && self.clients.plan.is_tour {
+            self.clients
+                .shared
+                .fail(CHECK, format!("story {story} ended early without a fault"));
+        }
+        ended
+    }
+
+    /// One request stays pending and one is left to expire. The others are decided, one of them both ways at once.
+    async fn decide_requests(&mut self) -> Option<()> {
+        let question =
+            json!({"key": "purpose", "label": "Purpose", "type": "text", "required": true});
+        let Annex { slug, desks, .. } = self
+            .rooms(json!({"approval": true, "questions": [question]}))
+            .await?;
+        let (_, as_staff) = self.front_desk(&slug).await?;
+        let (_, token) = self.somebody("requester").await?;
+        let request = |slot| {
+            let body = json!({"desk": desks[0], "starts_at": instant(slot), "answers": {"purpose": "Review"}});
+            post("bookings", body).token(&token)
+        };
+        let act =
+            |id: &str, verb: &str| call("POST", &format!("bookings/{id}/{verb}")).token(&as_staff);
+        let now = hour(&self.body_of(request(SLOT)).await?["created_at"])?;
+        let soon = self.id_of(request(now + 1)).await?;
+        if self.body_of(act(&soon, "arrival")).await.is_some() {
+            self.clients
+                .shared
+                .fail(CHECK, format!("{soon} was checked in without approval"));
+        }
+
+        let id = self.id_of(request(SLOT + 1)).await?;
+        self.body_of(act(&id, "approve")).await?;
+        self.switch();
+        let later = json!({"starts_at": instant(SLOT + 2)});
+        self.body_of(
+            call("PATCH", &format!("bookings/{id}"))
+                .body(later)
+                .token(&token),
+        )
+        .await?;
+        self.body_of(act(&id, "decline").body(json!({"reason": "Closed"})))
+            .await?;
+
+        let id = self.id_of(request(SLOT + 3)).await?;
+        self.race([act(&id, "approve"), act(&id, "decline")])
+            .await
+            .map(drop)
+    }
+
+    /// Two outsiders confirm requests for the same time at once. The winner's may be approved and withdrawn.
+    async fn request_as_outsider(&mut self) -> Option<()> {
+        let Annex { slug, desks, .. } = self.rooms(json!({"public_requests": true})).await?;
+        let mut links = Vec::new();
+        for _ in 0..2 {
+            let email = format!("outsider-{}@example.org", self.key());
+            let body = json!({"desk": desks[0], "starts_at": instant(SLOT), "name": "Outsider", "email": email});
+            self.poll(post(&format!("spaces/{slug}/requests"), body), |_| true)
+                .await?;
+            links.push(json!({"token": self.request_token(&email)?}));
+        }
+        let confirm = |number: usize| post("requests/confirm", links[number].clone());
+        let winner = self.race([0, 1].map(confirm)).await?;
+        self.switch();
+        let id = self.id_of(confirm(winner)).await?;
+        if self.takes_step() {
+            self.order(call("POST", &format!("bookings/{id}/approve")))
+                .await?;
+        }
+        if self.takes_step() {
+            self.body_of(post("requests/withdraw", links[winner].clone()))
+                .await?;
+        }
+        Some(())
+    }
+
+    /// Attendees are replaced, arrive and decline. One of them has visitors, and may delete their account.
+    async fn receive_attendees_and_visitors(&mut self) -> Option<()> {
+        let Annex { slug, desks, .. } = self.rooms(json!({})).await?;
+        // An unverified organiser can email outsiders only as staff.
+        let (organiser, token) = self.front_desk(&slug).await?;
+        let (member, as_member) = self.somebody("attendee").await?;
+        let meeting = |slot, other: Value| json!({"desk": desks[0], "starts_at": instant(slot), "attendees": [{"email": member}, other]});
+        let first = meeting(SLOT, json!({"name": "Client"}));
+        let path = format!(
+            "bookings/{}",
+            self.id_of(post("bookings", first).token(&token)).await?
+        );
+        let moved = meeting(SLOT + 1, json!({"email": "client@example.org"}));
+        self.body_of(call("PATCH", &path).body(moved).token(&token))
+            .await?;
+        self.body_of(call("POST", &format!("{path}/attendees/2/check-in")).token(&token))
+            .await?;
+        self.switch();
+        self.body_of(call("DELETE", &format!("{path}/attendance")).token(&as_member))
+            .await?;
+
+        for (host, method, verb) in [
+            (&organiser, "POST", "/check-in"),
+            (&organiser, "DELETE", ""),
+            (&member, "POST", "/check-in"),
+        ] {
+            let visitor = json!({"name": "Courier", "host": host, "expected_at": instant(SLOT)});
+            let expect = post(&format!("spaces/{slug}/visitors"), visitor);
+            let id = self.id_of(expect.token(&token)).await?;
+            self.body_of(call(method, &format!("visitors/{id}{verb}")).token(&token))
+                .await?;
+        }
+        if self.takes_step() {
+            self.body_of(call("DELETE", "me").token(&as_member)).await?;
+        }
+        Some(())
+    }
+
+    /// A display is paired and each of its buttons is pressed. A door lets the people of a meeting in, and is revoked.
+    async fn use_devices(&mut self) -> Option<()> {
+        let Annex { slug, desks, .. } = self.rooms(json!({})).await?;
+        let create = |kind: &str| {
+            post(
+                "admin/devices",
+                json!({"name": "Device", "kind": kind, "space": slug}),
+            )
+        };
+        let path_of = |device: &Value| format!("admin/devices/{}", text(device, "id"));
+        let path = path_of(&self.order(create("display")).await?.body);
+        self.order(call("PATCH", &path).body(json!({"desks": desks})))
+            .await?;
+        let offer = self
+            .order(call("POST", &format!("{path}/pairing")))
+            .await?
+            .body;
+        let pair = Request::new("POST", routes::PAIR).body(offer["code"].clone());
+        let display = self.body_of(pair.clone()).await?;
+        self.switch();
+        if self.body_of(pair).await.is_some() {
+            self.clients
+                .shared
+                .fail(CHECK, "a pairing code worked twice");
+        }
+        let press =
+            |button: &str| Request::new("POST", routes::PRESS).body(json!([display, button]));
+        for button in ["Book", "Extend", "End"] {
+            self.body_of(press(button)).await?;
+            self.switch();
+        }
+
+        let (member, token) = self.somebody("entering").await?;
+        let door = self.order(create("door")).await?.body;
+        let (now, attendee) = (hour(&door["created_at"])?, "client@example.org");
+        let meeting = json!({"desk": desks[1], "starts_at": instant(now), "attendees": [{"email": attendee}]});
+        self.body_of(post("bookings", meeting).token(&token))
+            .await?;
+        if self.takes_step() {
+            self.body_of(press("CheckIn")).await?;
+        }
+        let enter = |email: &str| {
+            post(&format!("spaces/{slug}/entries"), json!({"email": email}))
+                .token(&text(&door, "token"))
+        };
+        for email in [member.as_str(), attendee] {
+            self.body_of(enter(email))
+                .await
+                .filter(|it| it["allowed"] == true)?;
+        }
+        self.order(call("DELETE", &path_of(&door))).await?;
+        self.expect_refusal(enter(&member), "unauthenticated", "a revoked door")
+            .await
+    }
+
+    /// A change that fails on the last date moves no date. Then the later dates move, and the middle one is cancelled.
+    async fn change_monthly_series(&mut self) -> Option<()> {
+        let desks = self.rooms(json!({"days_ahead": 90})).await?.desks;
+        let (_, token) = self.somebody("monthly").await?;
+        // The first Fridays of March, April and May.
+        let [first, second, third] = [0, 28, 56].map(|days| SLOT + days * 24);
+        let series = json!({"desk": desks[0], "starts_at": instant(first), "rrule": "FREQ=MONTHLY;BYDAY=1FR;COUNT=3"});
+        let path = format!(
+            "bookings/series/{}",
+            self.id_of(post("bookings/series", series).token(&token))
+                .await?
+        );
+        let obstacle = json!({"desk": desks[0], "starts_at": instant(third + 1)});
+        self.body_of(post("bookings", obstacle).token(&token))
+            .await?;
+        let change = |body| call("PATCH", &path).body(body).token(&token);
+        self.body_of(change(json!({"start_time": "09:00"}))).await;
+        self.switch();
+        self.body_of(change(
+            json!({"from": instant(second), "start_time": "10:00", "title": "Board"}),
+        ))
+        .await?;
+        let range = json!({"from": instant(second), "until": instant(second + 24)});
+        let left = self
+            .body_of(post(&format!("{path}/cancel"), range).token(&token))
+            .await?;
+        let dates = left["bookings"].as_array()?.iter().filter_map(view);
+        if !dates.map(|it| (it.slots[0], it.active)).eq([
+            (first, true),
+            (second + 2, false),
+            (third + 2, true),
+        ]) {
+            self.clients
+                .shared
+                .fail(CHECK, format!("the changes of a series left {left}"));
+        }
+        Some(())
+    }
+
+    /// The address and token of a new user at the front desk of a space.
+    async fn front_desk(&mut self, slug: &str) -> Option<(String, String)> {
+        let (staff, as_staff) = self.somebody("reception").await?;
+        let role = json!({"role": "front_desk", "space": slug});
+        self.order(call("PUT", &format!("admin/users/{staff}/role")).body(role))
+            .await?;
+        Some((staff, as_staff))
+    }
+
+    async fn rooms(&mut self, rules: Value) -> Option<Annex> {
+        self.annex_with(|document| {
+            for (name, value) in rules.as_object().into_iter().flatten() {
+                document["rules"][name] = value.clone();
+            }
+            for number in 0..2 {
+                document["halls"][0]["desks"][number]["kind"] = "room".into();
+            }
+        })
+        .await
+    }
+
+    /// Sends two requests at once, each to any node, of which only one may succeed. Returns the winner's position.
+    async fn race(&mut self, requests: [Request; 2]) -> Option<usize> {
+        let why = format!("both {} and {} succeeded", requests[0], requests[1]);
+        let [one, other] = requests.map(|request| {
+            let node = *self.rng.pick(&self.clients.nodes.lock());
+            (node, request)
+        });
+        let (one, other) = tokio::join!(
+            self.clients.ask(one.0, one.1, PATIENCE_MS),
+            self.clients.ask(other.0, other.1, PATIENCE_MS)
+        );
+        let won = [one, other]
+            .map(|it| matches!(it, Received::Answer(response) if response.is_success()));
+        if won == [true; 2] {
+            self.clients.shared.fail(CHECK, why);
+        }
+        won.iter().position(|it| *it)
+    }
+
+    /// Takes the token of a public request out of the mail queue, and puts the other emails back.
+    fn request_token(&self, address: &str) -> Option<String> {
+        let (queue, mut token) = (&self.clients.shared.mail_queue, None);
+        for email in Vec::from_iter(std::iter::from_fn(|| queue.take())) {
+            if email.to.as_str() == address {
+                token = Some(email.token.reveal().to_owned());
+            } else {
+                queue.push(email).expect("the queue held it before");
+            }
+        }
+        token
+    }
+
+    async fn id_of(&self, request: Request) -> Option<String> {
+        Some(text(&self.body_of(request).await?, "id"))
+    }
+
+    /// Whether to take an optional step. A tour takes them all.
+    fn takes_step(&mut self) -> bool {
+        self.clients.plan.is_tour || self.rng.chance(0.5)
+    }
+}
