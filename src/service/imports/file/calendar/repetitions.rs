@@ -24,6 +24,7 @@ pub(super) fn repetitions(rule: &str, start: &When) -> Result<Vec<Date>, Problem
     let week_start = parts
         .iter()
         .find_map(|it| weekday(it.strip_prefix("WKST=")?));
+    let week_start = week_start.filter(|_| !parts.contains(&"FREQ=MONTHLY"));
     let shift = (7 - week_start.unwrap_or(0)) % 7;
     let mut ends_by_clock = false;
     let parts = parts.iter().filter_map(|part| match part.split_once('=') {
@@ -45,7 +46,7 @@ pub(super) fn repetitions(rule: &str, start: &When) -> Result<Vec<Date>, Problem
     let pattern = parts.collect::<Vec<_>>().join(";").parse::<Pattern>();
     let pattern = pattern.map_err(|error| match error {
         RuleError::Endless => unsupported("it has no last date"),
-        RuleError::Unsupported => unsupported("only daily and weekly rules are supported, with INTERVAL, BYDAY, WKST, and COUNT or UNTIL"),
+        RuleError::Unsupported => unsupported("only daily, weekly and monthly rules are supported, with INTERVAL, BYDAY, BYMONTHDAY, WKST, and COUNT or UNTIL"),
         other => unsupported(&other.to_string()),
     })?;
     let too_long = || unsupported(&format!("it goes on for more than {MAX_SPAN_DAYS} days"));
@@ -92,4 +93,26 @@ pub(super) fn repetitions(rule: &str, start: &When) -> Result<Vec<Date>, Problem
     let last = last.filter(|last| *last <= limit).ok_or_else(too_long)?;
     dates.retain(|date| *date <= last.max(first));
     Ok(dates)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_first_day_of_the_week_does_not_move_a_monthly_rule() {
+        let start = When {
+            local: jiff::civil::date(2026, 3, 10).at(9, 0, 0, 0),
+            zone: None,
+            is_date: false,
+        };
+        for (day, second) in [("BYMONTHDAY=10", "2026-04-10"), ("BYDAY=2TU", "2026-04-14")] {
+            let dates = repetitions(&format!("FREQ=MONTHLY;WKST=SU;{day};COUNT=2"), &start)
+                .expect("a supported rule");
+            assert_eq!(
+                Vec::from_iter(dates.iter().map(ToString::to_string)),
+                ["2026-03-10", second]
+            );
+        }
+    }
 }

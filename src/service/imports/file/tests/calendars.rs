@@ -77,7 +77,7 @@ fn a_series_keeps_its_local_time_and_its_exceptions() {
         "FREQ=DAILY",
         "FREQ=DAILY;COUNT=999",
         "FREQ=DAILY;UNTIL=20300101",
-        "FREQ=MONTHLY;COUNT=2",
+        "FREQ=YEARLY;COUNT=2",
     ] {
         assert_eq!(
             read(&[&series(rule)]),
