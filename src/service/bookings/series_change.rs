@@ -9,6 +9,7 @@ use mesto_booking::{
     command::MoveTo,
     format::{Added, Since},
     ids::{DeskId, SeriesId},
+    instant::DAY_MS,
     query,
     spaces::calendar::LocalDate,
     text::{TimeZoneName, Title},
@@ -208,7 +209,11 @@ fn destination(
         None => old.starts(),
     };
     let ends_at = match (edit.start_minute, edit.end_minute) {
-        (_, Some(minute)) => at(LocalTime::of_end(old.ends(), zone).date, minute)?,
+        (_, Some(minute)) => match at(LocalTime::of(old.starts(), zone).date, minute)? {
+            // An overnight booking does not keep its second date if it no longer needs it.
+            same_day if same_day > starts_at && old.length_ms() < DAY_MS => same_day,
+            _ => at(LocalTime::of_end(old.ends(), zone).date, minute)?,
+        },
         (Some(_), None) => schedule.moved_end(old, starts_at),
         (None, None) => old.ends(),
     };

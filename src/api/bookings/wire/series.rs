@@ -61,7 +61,7 @@ pub struct SeriesRequest {
     pub weekdays: Option<Vec<String>>,
     /// Until when: a local date, which counts, or a moment at which the last may start. At most 366 days after `starts_at`.
     #[serde(default)]
-    #[schema(example = "2026-04-30", min_length = 10, max_length = 35)]
+    #[schema(example = "2026-04-30")]
     pub until: Option<String>,
     /// Instead of these four: a recurrence rule of iCalendar, as far as they can say it, with `COUNT` or `UNTIL`.
     #[serde(default)]
@@ -91,11 +91,11 @@ pub struct SeriesRequest {
 pub struct SeriesCancelRequest {
     /// Only bookings that start at this time or later, or on this local date or later; all if omitted.
     #[serde(default)]
-    #[schema(example = "2026-12-21", min_length = 10, max_length = 35)]
+    #[schema(example = "2026-12-21")]
     pub from: Option<String>,
     /// Only bookings that start at this time or earlier, or on this local date or earlier.
     #[serde(default)]
-    #[schema(example = "2027-01-01", min_length = 10, max_length = 35)]
+    #[schema(example = "2027-01-01")]
     pub until: Option<String>,
 }
 

@@ -291,7 +291,7 @@ async fn invalid_series_names_its_errors() {
     };
     let ruled = |rule: &str| json!({"desk": desks[0], "starts_at": at("10:00"), "rrule": rule});
     for (body, pointer, code) in [
-        (with(json!({"every": "month"})), "/every", "malformed"),
+        (with(json!({"every": "year"})), "/every", "malformed"),
         (with(json!({"every": null})), "/every", "missing"),
         (with(json!({"until": null})), "/until", "missing"),
         (with(json!({"until": "soon"})), "/until", "malformed"),

@@ -181,3 +181,21 @@ async fn a_monthly_series_repeats_a_date_or_a_weekday() {
         );
     }
 }
+
+#[tokio::test]
+async fn an_overnight_series_that_moves_to_the_morning_ends_on_the_same_day() {
+    let club = Club::new(&["anna"]).await;
+    let path = weekly(&club).await;
+    let mut series = Value::Null;
+    for change in [
+        json!({"end_time": "13:00"}),
+        json!({"start_time": "22:00"}),
+        json!({"start_time": "09:00", "end_time": "11:00"}),
+    ] {
+        series = succeeded(club.call("anna", patch(&path).json(&change)).await);
+    }
+    assert_eq!(
+        series["bookings"][0]["ends_at"],
+        "2026-03-16T11:00:00+01:00"
+    );
+}
