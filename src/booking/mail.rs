@@ -14,6 +14,7 @@ use crate::{
     instant::{HOUR_MS, Instant},
     keys,
     ledger::{Event, EventKind},
+    meetings::attendee::Attendee,
     named::named,
     settings::Language,
     store::Store,
@@ -357,8 +358,15 @@ fn of_attendee(
     (booking, number): (BookingId, u16),
     topic: Topic,
 ) -> Option<UserId> {
-    let attendee = keys::ATTENDEE.get(store, (booking, number))?;
+    let attendee = keys::ATTENDEE
+        .get(store, (booking, number))
+        .filter(|it| it.person.email.is_some())?;
     let booking = keys::BOOKING.get(store, booking)?;
+    // An account that is listed under its old and its new address stays invited while either is.
+    let is_same = |it: &Attendee| it.user.is_some() && it.user == attendee.user && it.is_invited();
+    if !attendee.is_invited() && keys::ATTENDEE.all_of(store, booking.id).iter().any(is_same) {
+        return None;
+    }
     let is_on = attendee.is_invited() && booking.is_active();
     let preferences = attendee
         .user

@@ -213,6 +213,13 @@ impl Amenity {
 }
 
 impl Email {
+    /// The address without a `+tag`, which mail servers ignore.
+    #[must_use]
+    pub fn mailbox(&self) -> String {
+        let (name, domain) = self.0.rsplit_once('@').unwrap_or_default();
+        format!("{}@{domain}", name.split('+').next().unwrap_or(name))
+    }
+
     /// Whether it is an address of this domain itself, not of one below it.
     #[must_use]
     pub fn is_of(&self, domain: &MailDomain) -> bool {

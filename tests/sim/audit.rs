@@ -372,7 +372,7 @@ impl Stored {
                     self.blocks.sheets.insert(row);
                 }
             }
-            meetings::PENDING..=meetings::DEVICE_BY_SECRET => self.meetings.take(key, value)?,
+            meetings::PENDING..=meetings::OUTSIDER => self.meetings.take(key, value)?,
             _ => self.charges.take(key, value)?,
         }
         Ok(())

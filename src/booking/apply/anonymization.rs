@@ -78,6 +78,7 @@ impl Entry<'_> {
 
     fn anonymize(&mut self, booking: &mut Booking) {
         self.erase_booking_info(booking);
+        self.erase_attendees(booking);
         if booking.is_active() {
             self.remove_from_user(booking);
         }

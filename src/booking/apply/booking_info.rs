@@ -112,13 +112,18 @@ impl Entry<'_> {
         if let Some(to) = to {
             self.move_booking(id, to.desk, &to.placement, (None, Some(to.placed_from)))?;
         }
+        let version = booking.version;
         let mut booking = self.stored_booking(id);
+        let has_moved = booking.version != version;
         let info = keys::booking_info::get(self.store, &booking);
         if info.title != title {
             booking.info = Added(Some(()));
             keys::booking_info::put(self.store, &booking, &BookingInfo { title, ..info });
             self.save_booking(&mut booking);
             self.record(booking.space, EventKind::TitleChanged { booking: id });
+            if !has_moved {
+                self.email_title(&booking);
+            }
         }
         Ok(Outcome::Booking(booking))
     }

@@ -261,6 +261,9 @@ impl Entry<'_> {
             // It has left the desks that need approval.
             new.approval = Added(None);
         }
+        if old.is_pending() && new.space != old.space {
+            self.note_request(&new);
+        }
         if old.is_running(self.now()) {
             return Ok(Outcome::Booking(self.change_running(&old, new)));
         }

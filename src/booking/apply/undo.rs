@@ -113,6 +113,7 @@ impl Entry<'_> {
             approval: Added(self.restored_approval(&old, place.needs_approval)?),
             ..old
         };
+        self.readmit_attendees(&booking)?;
         booking.checked_in_at = booking.checked_in_at.filter(|_| !booking.is_pending());
         self.accept_seat(&mut booking);
         self.note_request(&booking);

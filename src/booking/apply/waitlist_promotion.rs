@@ -21,6 +21,7 @@
 use super::{Entry, bookings::Links, waitlist::expires};
 use crate::{
     accounts::{account::User, unproven::is_stranger},
+    authorization::authority,
     bookings::{
         booking::Hold,
         judge::{Candidate, Case, Rule, ZoneContext},
@@ -538,11 +539,16 @@ impl Entry<'_> {
                 Offer::Unavailable
             };
         }
-        let place = case.place();
+        let mut place = case.place();
+        place.needs_approval = place.needs_approval
+            && !authority(self.store, Actor::Member(wait.user))
+                .is_ok_and(|it| it.manages(desk.space));
+        // A request can be withdrawn at any time, and a hold would expire even after its approval.
+        let is_hold = wait.hold && !place.needs_approval;
         let placement: Placement = *wait.placements.of(desk.zone);
         let until = self.hold_until(placement.interval);
         let links = Links {
-            hold: wait.hold.then_some(Hold {
+            hold: is_hold.then_some(Hold {
                 wait: wait.id,
                 until,
             }),
@@ -551,7 +557,7 @@ impl Entry<'_> {
         let booking = self.book(wait.user, &place, &placement, links);
         self.record_booked(&booking);
         let (booking, user) = (booking.id, wait.user);
-        if wait.hold {
+        if is_hold {
             self.hold_for(wait.clone(), Held { booking, until });
         } else {
             self.forget_wait(wait);

@@ -158,6 +158,8 @@ pub(crate) const ANNOUNCED_REQUESTS: Table<UserId, (u32, u16)> = Table::new(0xc5
 pub(crate) const ATTENDEE: Table<(BookingId, u16), Attendee> = Table::new(0xc6);
 /// The bookings that have an attendee with this account, in any state.
 pub(crate) const BOOKING_OF_ATTENDEE: Index<(UserId, BookingId)> = Index::new(0xc7);
+/// The keys of the attendees with this address and no account, newest first.
+pub(crate) const OUTSIDER: Table<Email, Vec<(BookingId, u16)>> = Table::new(0xcd);
 pub(crate) const VISITOR: Table<VisitorId, Visitor> = Table::new(0xc8);
 pub(crate) const VISITOR_OF_DAY: Index<((SpaceId, UtcDay), VisitorId)> = Index::new(0xc9);
 pub(crate) const VISITOR_OF_HOST: Index<(UserId, VisitorId)> = Index::new(0xca);

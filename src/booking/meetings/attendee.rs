@@ -43,7 +43,7 @@ pub struct Attendee {
     /// Its number within the booking, which never changes.
     pub number: u16,
     pub person: Person,
-    /// The account that had the address when it was invited. The organiser is never shown this.
+    /// The account that had the address when it was invited, or has verified it since. The organiser is never shown this.
     pub user: Option<UserId>,
     pub state: Attendance,
     /// Whether the invitation was within the organiser's limit on emails. A member is emailed in any case.

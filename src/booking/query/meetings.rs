@@ -5,9 +5,10 @@ use crate::{
     apply::full,
     bookings::{
         booking::Booking,
-        judge::{Candidate, Case, Place, Rule, ZoneContext, check_coherent},
+        dry_run::{self, Question},
+        judge::{Candidate, Case, Place, Rule, Verdict, ZoneContext, check_coherent},
     },
-    command::Placement,
+    command::{Actor, Placement},
     ids::{BookingId, DeskId, DeviceId, SpaceId, UserId, VisitorId},
     instant::{Instant, Interval},
     keys,
@@ -17,6 +18,7 @@ use crate::{
         device::{Device, EARLY_ENTRY_MS},
         visitor::Visitor,
     },
+    memberships::charges::{Cover, Source},
     reply::{Kind, Refusal},
     secret::TokenHash,
     spaces::{desk_kind::DeskKind, layout::Desk},
@@ -24,8 +26,10 @@ use crate::{
     text::Email,
 };
 
-use super::{MAX_PAGE_ITEMS, Page};
+use super::Page;
 
+/// The most invitations of one member that are read at once.
+pub const MAX_ATTENDED: usize = 1_000;
 /// The most bookings that are read to find an address at a door.
 const MAX_READ_AT_DOOR: usize = 2_000;
 
@@ -51,7 +55,7 @@ pub fn attended_by(
     before: Option<BookingId>,
     limit: usize,
 ) -> Page<Booking, BookingId> {
-    let limit = limit.clamp(1, MAX_PAGE_ITEMS);
+    let limit = limit.clamp(1, MAX_ATTENDED);
     let mut ids = keys::BOOKING_OF_ATTENDEE.newest_of(store, user, before, limit + 1);
     let next = ids.get(limit).and(ids.get(limit - 1)).copied();
     ids.truncate(limit);
@@ -149,7 +153,9 @@ pub(crate) fn judge_request(
     let is_theirs = |id: &&BookingId| {
         let guest =
             super::booking(store, **id).and_then(|it| keys::booking_info::get(store, &it).guest);
-        guest.is_some_and(|it| it.person.email.as_ref() == address)
+        guest.is_some_and(|it| {
+            it.person.email.as_ref().map(Email::mailbox) == address.map(Email::mailbox)
+        })
     };
     if address.is_some() && pending.iter().filter(is_theirs).count() >= MAX_REQUESTS_PER_ADDRESS {
         return Err(full(MAX_REQUESTS_PER_ADDRESS));
@@ -202,6 +208,40 @@ pub fn device_by_token(store: &dyn Store, token: TokenHash) -> Option<Device> {
     (device.token == token && has_space && device.is_active(store)).then_some(device)
 }
 
+/// Whether a display may extend a booking. It is judged as its user's own change. Anybody can stand at a display, so it may not spend a
+/// pass or cause overage.
+///
+/// # Errors
+/// The refusal that `apply` would give.
+pub fn check_extension(
+    store: &dyn Store,
+    (now, format): (Instant, u32),
+    booking: &Booking,
+    placement: &Placement,
+) -> Result<(), Refusal> {
+    let question = Question {
+        actor: if booking.is_anonymous() {
+            Actor::System
+        } else {
+            Actor::Member(booking.user)
+        },
+        for_user: None,
+        desk: booking.desk,
+        moving: Some(booking.id),
+        for_guest: false,
+    };
+    for finding in dry_run::check(store, now, format, &question, placement)? {
+        if let Verdict::Broken(refusal) = finding.verdict {
+            return Err(refusal);
+        }
+    }
+    let mut uses = dry_run::uses(store, now, format, &question, &[*placement])?.into_iter();
+    if uses.any(|it| it.cover != Cover::Included || matches!(it.after.source, Source::Pass(_))) {
+        return Err(Refusal::Forbidden);
+    }
+    Ok(())
+}
+
 /// The reasons that a person has to come in at a door now.
 #[derive(Debug, Default)]
 pub struct EntryRights {
@@ -237,6 +277,9 @@ pub fn entry(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> E
             .map(|it| it.booking)
             .chain(others.take(MAX_READ_AT_DOOR)),
     );
+    // A suspended host cannot receive anybody.
+    let may_receive =
+        |it: &Booking| super::user(store, it.user).is_none_or(|host| host.is_active());
     let counts = |it: &Booking| {
         it.space == space && door.covers(it.desk) && !it.is_pending() && it.interval.overlaps(soon)
     };
@@ -256,9 +299,12 @@ pub fn entry(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> E
         let guest = keys::booking_info::get(store, &booking).guest;
         if Some(booking.occupant()) == user
             || guest.is_some_and(|it| it.person.email.as_ref() == Some(email))
+                && may_receive(&booking)
         {
             rights.bookings.push(booking);
-        } else if let Some(attendee) = attendees(store, &booking).into_iter().find(is_theirs) {
+        } else if let Some(attendee) = attendees(store, &booking).into_iter().find(is_theirs)
+            && may_receive(&booking)
+        {
             rights.attended.push((booking, attendee));
         }
     }
@@ -268,6 +314,6 @@ pub fn entry(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> E
         .filter_map(|id| keys::DESK.get(store, id));
     rights
         .assigned
-        .extend(assigned.filter(|it| it.space == space && door.covers(it.id)));
+        .extend(assigned.filter(|it| it.space == space && door.covers(it.id) && !it.is_archived()));
     rights
 }

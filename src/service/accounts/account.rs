@@ -442,7 +442,7 @@ fn identity(view: &ReadView<'_>, user: User) -> Export {
             .team()
             .and_then(|id| query::team(view.store, id))
             .map(|it| it.name),
-        attending: query::attended_by(view.store, user.id, None, PAGE_ITEMS_MAX)
+        attending: query::attended_by(view.store, user.id, None, query::MAX_ATTENDED)
             .items
             .into_iter()
             .filter(|_| !view.caller.is_some_and(|it| it.is_stranger))

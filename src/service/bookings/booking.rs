@@ -230,6 +230,9 @@ impl Service {
                 placement,
                 placed_from: version,
             };
+            if let Some(desk) = wanted.desk.filter(|_| edit.answers.is_none()) {
+                check_new_questions(view, caller, &booking, desk)?;
+            }
             let command = edit_command(view, caller, (&wanted, edit), Some(to))?.unwrap_or(
                 Command::MoveBooking {
                     booking: wanted.booking,
@@ -513,6 +516,28 @@ pub(super) fn must_answer(caller: &Caller, user: Option<UserId>, space: &Space) 
     user.is_none_or(|user| user == caller.user) && !caller.manages(space.id)
 }
 
+/// Refuses a move without answers to a desk that requires one which the old desk did not.
+fn check_new_questions(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    booking: &Booking,
+    desk: DeskId,
+) -> Result<(), Failure> {
+    let (from, to) = (space_at(view, booking.desk)?, space_at(view, desk)?);
+    if caller.is_stranger || booking.is_guest() || !must_answer(caller, Some(booking.user), &to) {
+        return Ok(());
+    }
+    let answers = query::booking_info(view.store, booking)
+        .answers
+        .0
+        .unwrap_or_default();
+    let mut new = to.details.questions().to_vec();
+    new.retain(|it| {
+        !from.details.questions().contains(it) && answers.iter().all(|answer| answer.key != it.key)
+    });
+    resolve(&new, &GivenAnswers::new(), true).map(drop)
+}
+
 /// The command that changes a booking's details, and may move it; `None` if no detail changes.
 fn edit_command(
     view: &ReadView<'_>,
@@ -539,9 +564,24 @@ fn edit_command(
             must_answer(caller, Some(old.user), &space),
         )
     });
+    let mut answers = answers.transpose()?;
+    // An unchanged answer keeps the label that its question had.
+    for stored in query::booking_info(view.store, &old)
+        .answers
+        .0
+        .unwrap_or_default()
+    {
+        if let Some(same) = answers
+            .iter_mut()
+            .flatten()
+            .find(|it| it.key == stored.key && it.value == stored.value)
+        {
+            *same = stored;
+        }
+    }
     let change = DetailsChange {
         title: edit.title.clone(),
-        answers: answers.transpose()?,
+        answers,
         attendees: edit.attendees.clone(),
     };
     Ok(Some(

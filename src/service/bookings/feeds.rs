@@ -122,7 +122,9 @@ impl Service {
         booking: BookingId,
     ) -> Result<Indexed<Calendar>, Failure> {
         let indexed = self.read_own(caller, consistency, |view| {
-            let events = vec![event_of(view, &super::booking::own(view, booking)?)];
+            let own = super::booking::own(view, booking).map(|it| event_of(view, &it));
+            let events =
+                vec![own.or_else(|failure| invitation_event(view, booking).ok_or(failure))?];
             Ok(Calendar {
                 name: "Mesto".to_owned(),
                 method: Some(Method::Publish),
@@ -205,7 +207,18 @@ pub(crate) fn attendees_event_of(view: &ReadView<'_>, booking: &Booking) -> Even
     event
 }
 
-/// The same without any text that its user has chosen.
+/// The event of a meeting, if the caller is invited to it.
+fn invitation_event(view: &ReadView<'_>, booking: BookingId) -> Option<Event> {
+    let (caller, booking) = (
+        view.caller.filter(|it| !it.is_stranger)?,
+        query::booking(view.store, booking)?,
+    );
+    let mut attendees = query::attendees(view.store, &booking).into_iter();
+    let is_invited = attendees.any(|it| it.is_invited() && it.user == Some(caller.user));
+    is_invited.then(|| attendees_event_of(view, &booking))
+}
+
+/// A booking's event without any text that its user has chosen.
 pub(crate) fn untitled_event_of(view: &ReadView<'_>, booking: &Booking) -> Event {
     let label = query::desk(view.store, booking.desk).map(|desk| desk.label.to_string());
     let space = query::space(view.store, booking.space);

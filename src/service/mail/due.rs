@@ -501,7 +501,16 @@ fn about_meeting(
         query::desk(view.store, booking.desk)?,
         query::user(view.store, booking.user),
     );
-    let mut event = if is_verified {
+    // Anybody can register, so an unverified organiser's text is left out if it could advertise anything.
+    let is_trusted = organiser
+        .as_ref()
+        .is_none_or(|it| it.email_verified_at.is_some());
+    let may_quote = |text: &String| is_verified && (is_trusted || !has_contact(text));
+    let title = query::booking_info(view.store, &booking)
+        .title
+        .map(String::from)
+        .filter(may_quote);
+    let mut event = if title.is_some() {
         attendees_event_of(view, &booking)
     } else {
         untitled_event_of(view, &booking)
@@ -510,11 +519,14 @@ fn about_meeting(
         event.status = ical::Status::Cancelled;
     }
     let name_of = |it: User| {
-        if is_verified {
-            Some(it.name().to_owned())
-        } else {
-            it.email_verified_at.and(it.email).map(String::from)
-        }
+        let address = it
+            .email
+            .filter(|_| is_verified || is_trusted)
+            .map(String::from);
+        it.display_name
+            .map(String::from)
+            .filter(may_quote)
+            .or(address)
     };
     Some(About {
         space: desk.space,
@@ -524,10 +536,7 @@ fn about_meeting(
         interval: booking.interval,
         check_in_by: None,
         notice: None,
-        title: query::booking_info(view.store, &booking)
-            .title
-            .filter(|_| is_verified)
-            .map(String::from),
+        title,
         guest: None,
         is_for_guest: false,
         is_guest_uninformed: false,

@@ -156,7 +156,7 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
             it.interval.starts().minus_ms(EARLY_ENTRY_MS),
             Interval::starts,
         );
-        it.checked_in_at.is_none() && !it.is_pending() && opens <= view.now
+        it.checked_in_at.is_none() && !it.is_pending() && it.hold.is_none() && opens <= view.now
     };
     actions.extend(
         bookings
@@ -169,7 +169,18 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
             .slot_at(booking.interval.ends())
             .filter(may_add)
             .filter(|_| booking.approval.0.is_none());
-        actions.extend(later.map(|it| Action::Extend(booking.id, it.ends())));
+        let is_allowed = |it: &Action| match command(view, display, *it) {
+            Ok(DeviceAction::Extend { placement, .. }) => {
+                query::check_extension(view.store, (view.now, view.format), booking, &placement)
+                    .is_ok()
+            }
+            _ => false,
+        };
+        actions.extend(
+            later
+                .map(|it| Action::Extend(booking.id, it.ends()))
+                .filter(is_allowed),
+        );
         actions.extend(
             Running::of(view, booking)
                 .and_then(|it| it.early_end)

@@ -43,7 +43,7 @@ impl Service {
                 || rights
                     .attended
                     .iter()
-                    .any(|(_, it)| it.user.is_none() && it.arrived_at.is_none());
+                    .any(|(_, it)| it.arrived_at.is_none());
             Ok((is_allowed, is_awaited))
         });
         let Indexed {

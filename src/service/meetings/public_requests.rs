@@ -10,7 +10,7 @@ use mesto_booking::{
     bookings::info::Guest,
     ids::DeskId,
     instant::{HOUR_MS, MINUTE_MS},
-    meetings::{MeetingCommand, question::Question},
+    meetings::{MeetingCommand, approval::Approval, question::Question},
     query,
     secret::TokenHash,
     spaces::{
@@ -63,13 +63,7 @@ impl RequestLimits {
         now_ms: u64,
         counts: bool,
     ) -> Result<(), Failure> {
-        // Mail servers deliver `name+anything@` to `name@`.
-        let (name, domain) = address.as_str().rsplit_once('@').unwrap_or_default();
-        let keys = [
-            format!("{}@{domain}", name.split('+').next().unwrap_or(name)),
-            client.to_string(),
-            String::new(),
-        ];
+        let keys = [address.mailbox(), client.to_string(), String::new()];
         let limits = || self.0.iter().zip(&keys);
         limits()
             .try_for_each(|(limiter, key)| limiter.check(key, now_ms))
@@ -183,7 +177,7 @@ impl Service {
         // A flood is refused before it costs a read.
         self.public_requests
             .take(&wanted.email, client, self.now_ms(), false)?;
-        let read = self.read(Viewer::System, Consistency::LOCAL, |view| {
+        let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
             let (_, rooms) = self.open_rooms(view, space)?;
             rooms
                 .iter()
@@ -271,7 +265,10 @@ impl Service {
             .propose_by_schedule(Actor::System, &Write::unkeyed(context), prepare)
             .await
             .decided;
-        self.show(decided.map_err(discreet)?).await
+        Ok(self
+            .show(decided.map_err(discreet)?)
+            .await?
+            .map(for_requester))
     }
 
     /// Cancels the booking of a link.
@@ -290,11 +287,10 @@ impl Service {
         let command = MeetingCommand::WithdrawRequest {
             token: request_token::hash(token),
         };
-        self.show(
-            self.propose(Actor::System, &Write::unkeyed(context), command.into())
-                .await?,
-        )
-        .await
+        let proposed = self
+            .propose(Actor::System, &Write::unkeyed(context), command.into())
+            .await?;
+        Ok(self.show(proposed).await?.map(for_requester))
     }
 
     /// The state of the request of a link. It changes nothing, because mail scanners follow links.
@@ -324,7 +320,7 @@ impl Service {
     ) -> Result<Option<Indexed<ShownBooking>>, Failure> {
         let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
             query::booking_of_request(view.store, request_token::hash(token))
-                .map(|it| shown(view, it))
+                .map(|it| for_requester(shown(view, it)))
         });
         let Indexed { value, index } = read.await?;
         Ok(value.map(|value| Indexed { value, index }))
@@ -373,6 +369,16 @@ fn confirmation(
         answers,
     }
     .into())
+}
+
+/// Removes what staff have added to a request, except their reason for declining it.
+fn for_requester(mut shown: ShownBooking) -> ShownBooking {
+    let details = &mut shown.details;
+    (details.title, details.attendees) = (None, Vec::new());
+    details
+        .notice
+        .take_if(|_| details.booking.approval.0 != Some(Approval::Declined));
+    shown
 }
 
 fn invalid_token() -> Failure {

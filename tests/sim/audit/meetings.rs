@@ -27,7 +27,8 @@ const VISITOR: u8 = 0xc8;
 const VISITOR_OF_DAY: u8 = 0xc9;
 const VISITOR_OF_HOST: u8 = 0xca;
 const DEVICE: u8 = 0xcb;
-pub(super) const DEVICE_BY_SECRET: u8 = 0xcc;
+const DEVICE_BY_SECRET: u8 = 0xcc;
+pub(super) const OUTSIDER: u8 = 0xcd;
 
 /// The kinds of timers, as their keys say.
 pub(super) const INDEX_STAFF: u8 = 49;
@@ -57,6 +58,11 @@ impl Meetings {
             DEVICE => self.devices.push(codec::decode(value)?),
             STAFF => self.staff.push(UserId::from_number(id())),
             IS_STAFF_INDEXED => self.is_staff_indexed = true,
+            OUTSIDER => {
+                for listed in codec::decode::<Vec<(BookingId, u16)>>(value)? {
+                    self.rows.insert([key, &codec::encode(&listed)].concat());
+                }
+            }
             ANNOUNCED_REQUESTS => {}
             _ => self.rows.extend([[key, value].concat()]),
         }
@@ -92,6 +98,14 @@ impl Meetings {
                 add(
                     BOOKING_OF_ATTENDEE,
                     &[&bytes(user.number()), &bytes(booking.number())],
+                );
+            } else if let Some(address) = &attendee.person.email {
+                add(
+                    OUTSIDER,
+                    &[
+                        address.as_str().as_bytes(),
+                        &codec::encode(&(*booking, attendee.number)),
+                    ],
                 );
             }
         }

@@ -103,12 +103,13 @@ impl Entry<'_> {
         keys::INVITE.save(self.store, &invite);
     }
 
-    /// Revokes the access that a former administrator created and could still use: open invitations, copied links and webhooks.
+    /// Revokes the access that a former administrator created and could still use: open invitations, copied links, webhooks and devices.
     pub(in crate::apply) fn withdraw_access_made_by(&mut self, user: UserId) {
         self.withdraw_invitations_by(user);
         if format::ends_access_with_its_maker(self.stamp.format) {
             keys::ADMIN_TERM.delete(self.store, user);
             self.pause_webhooks_of(user);
+            self.revoke_devices_of(user);
         }
     }
 

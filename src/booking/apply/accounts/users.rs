@@ -1,6 +1,7 @@
 //! Account changes: registration, passwords, roles, suspension and erasure.
 
 use crate::{
+    accounts::unproven::is_stranger,
     accounts::{
         account::{Credential, Privacy, ProfileChange, Role, User, UserStatus},
         identity::Identity,
@@ -259,6 +260,9 @@ impl Entry<'_> {
         if user.status == UserStatus::Erased {
             return;
         }
+        if !is_stranger(self.store, &user) {
+            self.take_over_invitations(&user);
+        }
         if let Some(email) = user.email.take() {
             keys::USER_BY_EMAIL.delete(self.store, &email);
             self.forget_invitations_of(&email);
@@ -299,5 +303,8 @@ impl Entry<'_> {
         user.version += 1;
         keys::USER.save(self.store, user);
         self.index_staff(user);
+        if user.is_active() && user.email_verified_at.is_some() {
+            self.take_over_invitations(user);
+        }
     }
 }

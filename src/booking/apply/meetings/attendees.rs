@@ -1,18 +1,14 @@
-//! Changing a booking's attendees and answers, and the attendees' emails and erasure. See [`crate::meetings::attendee`].
+//! Changing a booking's attendees and answers, and the attendees' emails. See [`crate::meetings::attendee`].
 
 use crate::{
     accounts::unproven::is_stranger,
-    apply::{Entry, check_version, full, guests::over_at},
+    apply::{Entry, check_version, full},
     authorization::own_booking,
     bookings::{booking::Booking, judge::guests::check_capacity},
     command::{Actor, MoveTo},
     format::{self, Added},
-    ids::{BookingId, UserId},
-    instant::DAY_MS,
-    keys::{
-        self,
-        timer::{Timer, TimerKind},
-    },
+    ids::BookingId,
+    keys,
     ledger::EventKind,
     mail::Topic,
     meetings::{
@@ -23,9 +19,6 @@ use crate::{
     query,
     reply::{Kind, Outcome, Refusal},
 };
-
-/// The most bookings from which one entry erases an attendee.
-const MAX_ERASED: usize = 50;
 
 impl Entry<'_> {
     /// It writes before its last check, so it must have passed on a copy of the state.
@@ -105,6 +98,12 @@ impl Entry<'_> {
             _ if !booking.is_active() || booking.interval.ends() <= self.now() => {
                 Err(Refusal::AlreadyStarted)
             }
+            _ if self.actor == Actor::Member(booking.user)
+                && query::user(self.store, booking.user)
+                    .is_some_and(|it| is_stranger(self.store, &it)) =>
+            {
+                Err(Refusal::EmailUnverified)
+            }
             now => check_capacity(self.store, booking.desk, now),
         }
     }
@@ -143,12 +142,10 @@ impl Entry<'_> {
                 arrived_at: None,
             };
             next += u16::from(old.is_none());
-            if let Some(user) = old.and_then(|it| it.user) {
-                keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, booking.id));
+            if let Some(old) = old {
+                self.unindex_attendee(booking.id, old);
             }
-            if let Some(user) = attendee.user {
-                keys::BOOKING_OF_ATTENDEE.insert(self.store, (user, booking.id));
-            }
+            self.index_attendee(booking.id, &attendee);
             self.email_attendee(booking, &mut attendee, Topic::Booked);
             self.save_attendee(booking, &attendee);
         }
@@ -180,10 +177,17 @@ impl Entry<'_> {
         if attendee.person.email.is_none() {
             return;
         }
+        // An invitation that the limit held back is tried again with each change.
+        let is_first = topic == Topic::Booked || topic == Topic::Changed && !attendee.emailed;
+        let topic = if is_first && attendee.user.is_none() {
+            Topic::Booked
+        } else {
+            topic
+        };
         match topic {
-            Topic::Booked => attendee.emailed = self.count_guest_email(booking, true),
+            _ if is_first => attendee.emailed = self.count_guest_email(booking, true),
             Topic::Changed => {
-                attendee.missed_change = attendee.emailed && !self.count_guest_email(booking, false)
+                attendee.missed_change = !self.count_guest_email(booking, false);
             }
             _ => attendee.missed_change = false,
         }
@@ -194,16 +198,48 @@ impl Entry<'_> {
                 user != booking.user
             });
         if is_due {
-            let (id, number) = (booking.id, attendee.number);
-            self.record(
-                booking.space,
-                EventKind::AttendeeEmailDue {
-                    booking: id,
-                    number,
-                    topic,
+            self.record_email_due(booking, attendee.number, topic);
+        }
+    }
+
+    /// Tells the invited members of a new title. Outsiders never see it.
+    pub(in crate::apply) fn email_title(&mut self, booking: &Booking) {
+        if !format::has_meetings(self.stamp.format) || booking.interval.ends() <= self.now() {
+            return;
+        }
+        for attendee in query::attendees(self.store, booking) {
+            if attendee.is_invited() && attendee.user.is_some_and(|it| it != booking.user) {
+                self.record_email_due(booking, attendee.number, Topic::Changed);
+            }
+        }
+    }
+
+    fn record_email_due(&mut self, booking: &Booking, number: u16, topic: Topic) {
+        self.record(
+            booking.space,
+            EventKind::AttendeeEmailDue {
+                booking: booking.id,
+                number,
+                topic,
+            },
+        );
+    }
+
+    /// Checks that the attendees of a booking that is being restored still fit. Their invitations count towards the limit again.
+    pub(in crate::apply) fn readmit_attendees(&mut self, booking: &Booking) -> Result<(), Refusal> {
+        let mut invited = query::attendees(self.store, booking);
+        invited.retain(Attendee::is_invited);
+        check_capacity(self.store, booking.desk, invited.len())?;
+        for attendee in invited {
+            self.save_attendee(
+                booking,
+                &Attendee {
+                    emailed: false,
+                    ..attendee
                 },
             );
         }
+        Ok(())
     }
 
     fn save_attendee(&mut self, booking: &Booking, attendee: &Attendee) {
@@ -215,12 +251,11 @@ impl Entry<'_> {
         let is_own = |it: &Attendee| {
             it.user.map(Actor::Member) == Some(self.actor) && it.state != Attendance::Removed
         };
-        let own = keys::ATTENDEE
-            .all_of(self.store, id)
-            .into_iter()
-            .find(is_own);
-        let mut attendee = own.ok_or(Refusal::NotFound(Kind::Booking))?;
-        if attendee.is_invited() {
+        // After a change of address, an account can be listed twice.
+        let mut own = keys::ATTENDEE.all_of(self.store, id);
+        own.retain(is_own);
+        own.first().ok_or(Refusal::NotFound(Kind::Booking))?;
+        for mut attendee in own.into_iter().filter(Attendee::is_invited) {
             let mut booking = self.stored_booking(id);
             self.email_attendee(&booking, &mut attendee, Topic::Cancelled);
             attendee.state = Attendance::Declined;
@@ -247,6 +282,9 @@ impl Entry<'_> {
         if booking.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }
+        if booking.is_pending() {
+            return Err(Refusal::ApprovalPending);
+        }
         self.mark_arrived(&booking, attendee);
         Ok(Outcome::Booking(booking))
     }
@@ -264,62 +302,5 @@ impl Entry<'_> {
                 },
             );
         }
-    }
-
-    /// A booking whose end changes gets a second timer. Both look at the booking as it is then.
-    fn attendees_expire(&self, booking: &Booking) -> Timer {
-        Timer {
-            due: over_at(booking).max(self.now()).plus_ms(DAY_MS),
-            kind: TimerKind::AttendeesExpire,
-            id: booking.id.number(),
-        }
-    }
-
-    pub(in crate::apply) fn expire_attendees(&mut self, timer: Timer) {
-        let booking = self.stored_booking(BookingId::from_number(timer.id));
-        let attendees = keys::ATTENDEE.all_of(self.store, booking.id);
-        if !attendees.is_empty() && self.has_expired(over_at(&booking), timer) {
-            for attendee in &attendees {
-                self.erase_attendee(booking.id, attendee);
-            }
-        }
-    }
-
-    fn erase_attendee(&mut self, booking: BookingId, attendee: &Attendee) {
-        keys::ATTENDEE.delete(self.store, (booking, attendee.number));
-        if let Some(user) = attendee.user {
-            keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, booking));
-        }
-    }
-
-    /// Erases a user as an attendee and as a host of visitors, as far as one entry may. Returns whether more is left.
-    pub(in crate::apply) fn erase_from_meetings(&mut self, user: UserId) -> bool {
-        if !format::has_meetings(self.stamp.format) {
-            return false;
-        }
-        self.erase_visitors_of(user);
-        let bookings = keys::BOOKING_OF_ATTENDEE.newest_of(self.store, user, None, MAX_ERASED + 1);
-        for booking in bookings.iter().take(MAX_ERASED) {
-            // The number stays taken, so that no email that is still due reaches another attendee.
-            for old in keys::ATTENDEE
-                .all_of(self.store, *booking)
-                .into_iter()
-                .filter(|it| it.user == Some(user))
-            {
-                let person = Person {
-                    email: None,
-                    name: None,
-                };
-                let erased = Attendee {
-                    person,
-                    user: None,
-                    state: Attendance::Removed,
-                    ..old
-                };
-                keys::ATTENDEE.put(self.store, (*booking, erased.number), &erased);
-            }
-            keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, *booking));
-        }
-        bookings.len() > MAX_ERASED
     }
 }

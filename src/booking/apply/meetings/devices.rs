@@ -2,6 +2,8 @@
 //!
 //! The system acts for a device, and the system may do what staff may. So each action checks the device's own, narrow right first.
 
+use std::collections::BTreeSet;
+
 use crate::{
     apply::{Entry, check_unknown, full},
     bookings::{
@@ -31,7 +33,7 @@ impl Entry<'_> {
         token: TokenHash,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
-        self.check_device(&settings)?;
+        self.check_device(&settings, &settings.desks)?;
         check_unknown(keys::DEVICE_BY_SECRET.get(self.store, token).is_some())?;
         if keys::DEVICE.all(self.store).len() >= MAX_DEVICES {
             return Err(full(MAX_DEVICES));
@@ -58,7 +60,9 @@ impl Entry<'_> {
         if (settings.kind, settings.space) != (device.settings.kind, device.settings.space) {
             return Err(Refusal::BadCommand);
         }
-        self.check_device(&settings)?;
+        // A desk that it has already may have been deleted since.
+        let desks = &settings.desks - &device.settings.desks;
+        self.check_device(&settings, &desks)?;
         Ok(self.save_device(&Device { settings, ..device }))
     }
 
@@ -135,7 +139,11 @@ impl Entry<'_> {
             .ok_or(Refusal::NotFound(Kind::Device))
     }
 
-    fn check_device(&self, settings: &DeviceSettings) -> Result<(), Refusal> {
+    fn check_device(
+        &self,
+        settings: &DeviceSettings,
+        added: &BTreeSet<DeskId>,
+    ) -> Result<(), Refusal> {
         keys::SPACE
             .get(self.store, settings.space)
             .ok_or(Refusal::NotFound(Kind::Space))?;
@@ -144,7 +152,7 @@ impl Entry<'_> {
                 .get(self.store, id)
                 .is_some_and(|it| it.space == settings.space)
         };
-        if settings.desks.len() > MAX_DESKS_PER_DEVICE || !settings.desks.iter().all(is_there) {
+        if settings.desks.len() > MAX_DESKS_PER_DEVICE || !added.iter().all(is_there) {
             return Err(Refusal::Invalid(Invalid::DeviceDesks));
         }
         Ok(())
@@ -157,6 +165,20 @@ impl Entry<'_> {
             EventKind::DeviceSaved { device: device.id },
         );
         Outcome::Device(device.id)
+    }
+
+    /// Ends the tokens and codes of a former administrator for good, so that they do not return with the role.
+    pub(in crate::apply) fn revoke_devices_of(&mut self, user: UserId) {
+        let former = Actor::Member(user);
+        for mut device in keys::DEVICE.all(self.store) {
+            if device.issued_by == former {
+                keys::DEVICE_BY_SECRET.delete(self.store, device.token);
+            }
+            if device.pairing.is_some_and(|it| it.offered_by == former) {
+                self.end_pairing(&mut device);
+                keys::DEVICE.save(self.store, &device);
+            }
+        }
     }
 
     fn end_pairing(&mut self, device: &mut Device) {
@@ -214,15 +236,12 @@ impl Entry<'_> {
                     return Err(Refusal::NotRunning);
                 }
                 self.check_added(device, (old.desk, &placement), Some(&old))?;
-                // It is judged as its user's own change, with their limits.
-                let actor = if old.is_anonymous() {
-                    Actor::System
-                } else {
-                    Actor::Member(old.user)
-                };
-                self.check_as(actor, |copy| {
-                    copy.move_booking(booking, None, &placement, (None, Some(placed_from)))
-                })?;
+                query::check_extension(
+                    self.store,
+                    (self.now(), self.stamp.format),
+                    &old,
+                    &placement,
+                )?;
                 self.move_booking(booking, None, &placement, (None, Some(placed_from)))
             }
             DeviceAction::BookNow { desk, placement } => {
@@ -245,22 +264,12 @@ impl Entry<'_> {
         }
     }
 
-    fn check_as(
-        &self,
-        actor: Actor,
-        work: impl FnOnce(&mut Entry<'_>) -> Result<Outcome, Refusal>,
-    ) -> Result<Outcome, Refusal> {
-        self.try_out(|copy| {
-            copy.actor = actor;
-            work(copy)
-        })
-    }
-
     /// A booking that is certain and not over, in one of a display's own rooms.
     fn booking_at(&self, device: &Device, id: BookingId) -> Result<Booking, Refusal> {
         let is_here = |it: &Booking| {
             device.settings.desks.contains(&it.desk)
                 && it.is_active()
+                && it.hold.is_none()
                 && it.interval.ends() > self.now()
         };
         let booking = keys::BOOKING
@@ -321,9 +330,7 @@ impl Entry<'_> {
             self.arrive(booking);
         }
         for (booking, attendee) in entry.attended {
-            if attendee.user.is_none() {
-                self.mark_arrived(&booking, attendee);
-            }
+            self.mark_arrived(&booking, attendee);
         }
         Outcome::Done
     }

@@ -1,6 +1,7 @@
 //! The commands of [meetings](crate::meetings).
 
 mod approval;
+mod attendee_records;
 mod attendees;
 mod devices;
 mod public_requests;

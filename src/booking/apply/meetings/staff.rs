@@ -84,7 +84,7 @@ impl Entry<'_> {
             {
                 Some(Role::FrontDesk(own)) if own != space => {}
                 Some(role @ (Role::FrontDesk(_) | Role::Admin)) => {
-                    staff.push((role == Role::Admin, id))
+                    staff.push((role == Role::Admin, id));
                 }
                 Some(Role::Member) | None => keys::STAFF.remove(self.store, ((), id)),
             }

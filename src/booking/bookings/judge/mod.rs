@@ -455,9 +455,13 @@ impl<'a> Case<'a> {
             Rule::Schedule => self.schedule(),
             Rule::Grid | Rule::OpeningHours | Rule::Closures => self.grid(rule),
             Rule::NotStarted if self.interval().starts() > self.now => Verdict::Satisfied,
-            Rule::NotStarted if self.may_have_started() => {
-                kept(!self.needs_approval(), || Refusal::ApprovalRequired)
-            }
+            Rule::NotStarted if self.may_have_started() => match self.candidate.moving {
+                // A move by staff leaves it pending, so it would expire at once.
+                Some(it) if it.at_any_time && it.booking.is_pending() => {
+                    Verdict::Broken(Refusal::ApprovalPending)
+                }
+                _ => kept(!self.needs_approval(), || Refusal::ApprovalRequired),
+            },
             Rule::NotStarted => Verdict::Broken(Refusal::InThePast),
             Rule::MinimumNotice => self.minimum_notice(),
             Rule::DaysAhead => kept(self.now >= self.candidate.placement.bookable_from, || {

@@ -14,6 +14,7 @@ mod copied_links;
 mod file;
 mod guests;
 mod mail_outage;
+mod meetings;
 mod memberships;
 mod people;
 mod privacy_and_removal;

@@ -38,13 +38,14 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 11] {
+pub(super) fn worlds() -> [(String, World); 12] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
         ("rooms and parking", rooms()),
         ("memberships", memberships()),
         ("allowances", super::allowances::world()),
+        ("meetings", super::meetings::world()),
         ("removal", removal()),
         ("imports", imports()),
         ("images", images()),

@@ -10,6 +10,7 @@ mod allowances;
 mod coverage;
 mod edge_cases;
 mod features;
+mod meetings;
 mod record;
 mod trace;
 mod variants;

@@ -7,6 +7,7 @@ use mesto_booking::{
     format::OLDEST,
     imports::Batch,
     mail::MailCommand,
+    meetings::MeetingCommand,
     memberships::MembershipCommand,
     rotation::RotationCommand,
     webhooks::WebhookCommand,
@@ -17,7 +18,7 @@ use serde::{
 };
 
 /// The tag of each command that starts with an enum of its own, and the names of that enum's variants.
-pub(crate) fn nested() -> [(u8, &'static [&'static str]); 8] {
+pub(crate) fn nested() -> [(u8, &'static [&'static str]); 9] {
     [
         (28, names::<AccessCommand>()),
         (39, names::<MailCommand>()),
@@ -27,6 +28,7 @@ pub(crate) fn nested() -> [(u8, &'static [&'static str]); 8] {
         (52, names::<MembershipCommand>()),
         (53, names::<Batch>()),
         (58, names::<SsoCommand>()),
+        (65, names::<MeetingCommand>()),
     ]
 }
 

@@ -1,0 +1,129 @@
+//! Finding attendees by account or by address, and erasing them.
+
+use crate::{
+    accounts::account::User,
+    apply::{Entry, guests::over_at},
+    bookings::booking::Booking,
+    format,
+    ids::{BookingId, UserId},
+    instant::{DAY_MS, Instant},
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    meetings::attendee::{Attendance, Attendee, Person},
+    query,
+};
+
+/// The most bookings from which one entry erases an attendee.
+const MAX_ERASED: usize = 50;
+/// The most invitations of one address that an account can take over. Older ones stay an outsider's until they expire.
+const MAX_OF_ADDRESS: usize = 400;
+
+impl Entry<'_> {
+    pub(super) fn index_attendee(&mut self, booking: BookingId, attendee: &Attendee) {
+        if let Some(user) = attendee.user {
+            keys::BOOKING_OF_ATTENDEE.insert(self.store, (user, booking));
+        } else if let Some(address) = &attendee.person.email {
+            let mut listed = keys::OUTSIDER.get(self.store, address).unwrap_or_default();
+            listed.insert(0, (booking, attendee.number));
+            listed.truncate(MAX_OF_ADDRESS);
+            keys::OUTSIDER.put(self.store, address, &listed);
+        }
+    }
+
+    pub(super) fn unindex_attendee(&mut self, booking: BookingId, attendee: &Attendee) {
+        if let Some(user) = attendee.user {
+            let all = keys::ATTENDEE.all_of(self.store, booking);
+            if all
+                .iter()
+                .all(|it| it.user != attendee.user || it.number == attendee.number)
+            {
+                keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, booking));
+            }
+        } else if let Some(address) = &attendee.person.email {
+            let mut listed = keys::OUTSIDER.get(self.store, address).unwrap_or_default();
+            listed.retain(|it| *it != (booking, attendee.number));
+            keys::OUTSIDER.put_unless_default(self.store, address, &listed);
+        }
+    }
+
+    /// Gives an account the invitations that its address got as an outsider's.
+    pub(in crate::apply) fn take_over_invitations(&mut self, user: &User) {
+        let Some(address) = user
+            .email
+            .as_ref()
+            .filter(|_| format::has_meetings(self.stamp.format))
+        else {
+            return;
+        };
+        let Some(listed) = keys::OUTSIDER.get(self.store, address) else {
+            return;
+        };
+        keys::OUTSIDER.delete(self.store, address);
+        for key in listed {
+            if let Some(mut attendee) = keys::ATTENDEE.get(self.store, key) {
+                attendee.user = Some(user.id);
+                keys::ATTENDEE.put(self.store, key, &attendee);
+                self.index_attendee(key.0, &attendee);
+            }
+        }
+    }
+
+    /// A booking whose end changes gets a second timer. Both look at the booking as it is then. They are due at whole UTC days, so
+    /// that repeated changes set the same one.
+    pub(super) fn attendees_expire(&self, booking: &Booking) -> Timer {
+        let over_ms = over_at(booking).max(self.now()).as_ms();
+        Timer {
+            due: Instant::from_ms(over_ms - over_ms % DAY_MS).plus_ms(DAY_MS),
+            kind: TimerKind::AttendeesExpire,
+            id: booking.id.number(),
+        }
+    }
+
+    pub(in crate::apply) fn expire_attendees(&mut self, timer: Timer) {
+        let booking = self.stored_booking(BookingId::from_number(timer.id));
+        let attendees = keys::ATTENDEE.all_of(self.store, booking.id);
+        if !attendees.is_empty() && self.has_expired(over_at(&booking), timer) {
+            self.erase_attendees(&booking);
+        }
+    }
+
+    pub(in crate::apply) fn erase_attendees(&mut self, booking: &Booking) {
+        for attendee in query::attendees(self.store, booking) {
+            keys::ATTENDEE.delete(self.store, (booking.id, attendee.number));
+            self.unindex_attendee(booking.id, &attendee);
+        }
+    }
+
+    /// Erases a user as an attendee and as a host of visitors, as far as one entry may. Returns whether more is left.
+    pub(in crate::apply) fn erase_from_meetings(&mut self, user: UserId) -> bool {
+        if !format::has_meetings(self.stamp.format) {
+            return false;
+        }
+        self.erase_visitors_of(user);
+        let bookings = keys::BOOKING_OF_ATTENDEE.newest_of(self.store, user, None, MAX_ERASED + 1);
+        for booking in bookings.iter().take(MAX_ERASED) {
+            // The number stays taken, so that no email that is still due reaches another attendee.
+            for old in keys::ATTENDEE
+                .all_of(self.store, *booking)
+                .into_iter()
+                .filter(|it| it.user == Some(user))
+            {
+                let person = Person {
+                    email: None,
+                    name: None,
+                };
+                let erased = Attendee {
+                    person,
+                    user: None,
+                    state: Attendance::Removed,
+                    ..old
+                };
+                keys::ATTENDEE.put(self.store, (*booking, erased.number), &erased);
+            }
+            keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, *booking));
+        }
+        bookings.len() > MAX_ERASED
+    }
+}

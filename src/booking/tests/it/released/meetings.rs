@@ -1,0 +1,244 @@
+//! A history for a trace with the commands and refusals of meetings.
+
+use mesto_booking::{
+    Actor, Command, Outcome, Refusal,
+    bookings::{group_and_series::SeriesChange, info::Guest},
+    command::MoveTo,
+    format::{Added, Since},
+    ids::{BookingId, DeskId, SpaceId, UserId},
+    meetings::{
+        DetailsChange, MeetingCommand,
+        attendee::Person,
+        device::{DeviceAction, DeviceKind, DeviceSettings},
+    },
+    secret::TokenHash,
+    spaces::{desk_kind::DeskKind, layout::Point},
+};
+
+use crate::{
+    scenario::group_and_series::daily,
+    world::{World, desk_draft, hour, moment},
+};
+
+const STAFF: Actor = Actor::Operator;
+
+fn guest() -> Guest {
+    Guest {
+        name: "Guest".parse().unwrap(),
+        email: "guest@example.org".parse().ok(),
+    }
+}
+
+fn token(byte: u8) -> TokenHash {
+    TokenHash::new([byte; 32])
+}
+
+pub(super) fn world() -> World {
+    let mut world = World::new();
+    let space = world.make_space("nevsky", |it| {
+        it.rules.approval = Added(Some(()));
+        it.rules.public_requests = Added(Some(()));
+    });
+    let hall = world.make_hall(space, "main");
+    let mut draft = desk_draft("R-1", None, Point { x: 100, y: 100 });
+    (draft.spec.kind, draft.spec.capacity) = (DeskKind::Room.stored(), Added(Some(Some(3))));
+    let room = world.put_desks(hall, vec![draft])[0];
+    let (anna, boris) = (world.register("anna"), world.register("boris"));
+
+    let booking = world.book(anna, room, hour(1, 9));
+    devices(&mut world, (space, room), booking);
+    let approve = |booking| {
+        MeetingCommand::Approve {
+            booking,
+            expected_version: None,
+        }
+        .into()
+    };
+    world.must(STAFF, approve(booking));
+    attendees(&mut world, booking, (anna, boris));
+    let booking = world.book(anna, room, hour(1, 10));
+    world.must(
+        STAFF,
+        MeetingCommand::Decline {
+            booking,
+            expected_version: None,
+            reason: None,
+        }
+        .into(),
+    );
+    assert_eq!(
+        world.submit(STAFF, approve(booking)).result,
+        Err(Refusal::NotPending)
+    );
+
+    let placement = world.place(room, hour(1, 11));
+    let confirm = MeetingCommand::ConfirmRequest {
+        token: token(1),
+        desk: room,
+        placement,
+        guest: guest(),
+        answers: Vec::new(),
+    };
+    world.must(Actor::System, confirm.into());
+    world.must(
+        Actor::System,
+        MeetingCommand::WithdrawRequest { token: token(1) }.into(),
+    );
+
+    let expect = MeetingCommand::ExpectVisitor {
+        space,
+        person: guest(),
+        host: Some(anna),
+        expected_at: moment(1, 600),
+    };
+    let Outcome::Visitor(visitor) = world.must(STAFF, expect.into()) else {
+        panic!("another outcome")
+    };
+    world.must(STAFF, MeetingCommand::CheckInVisitor { visitor }.into());
+    world.must(STAFF, MeetingCommand::RemoveVisitor { visitor }.into());
+    series(&mut world, anna, room);
+    world
+}
+
+fn attendees(world: &mut World, booking: BookingId, (anna, boris): (UserId, UserId)) {
+    let invite = |names: &[&str]| {
+        let person = |name| Person {
+            email: format!("{name}@example.com").parse().ok(),
+            name: None,
+        };
+        let change = DetailsChange {
+            attendees: Some(names.iter().map(person).collect()),
+            ..DetailsChange::default()
+        };
+        MeetingCommand::ChangeDetails {
+            booking,
+            change,
+            expected_version: None,
+            to: None,
+        }
+        .into()
+    };
+    let crowded = world.submit(Actor::Member(anna), invite(&["boris", "outsider", "third"]));
+    assert_eq!(crowded.result, Err(Refusal::OverCapacity { capacity: 3 }));
+    world.must(Actor::Member(anna), invite(&["boris", "outsider"]));
+    world.must(
+        Actor::Member(boris),
+        MeetingCommand::DeclineAttendance { booking }.into(),
+    );
+    world.must(
+        STAFF,
+        MeetingCommand::CheckInAttendee { booking, number: 1 }.into(),
+    );
+}
+
+fn devices(world: &mut World, (space, room): (SpaceId, DeskId), pending: BookingId) {
+    let settings = |kind| DeviceSettings {
+        name: "Tablet".parse().unwrap(),
+        kind,
+        space,
+        desks: [room].into(),
+        shows_titles: false,
+    };
+    let create = |kind, byte| {
+        MeetingCommand::CreateDevice {
+            settings: settings(kind),
+            token: token(byte),
+        }
+        .into()
+    };
+    let Outcome::Device(device) = world.must(STAFF, create(DeviceKind::Display, 2)) else {
+        panic!("another outcome")
+    };
+    let settings = DeviceSettings {
+        shows_titles: true,
+        ..settings(DeviceKind::Display)
+    };
+    world.must(
+        STAFF,
+        MeetingCommand::ChangeDevice { device, settings }.into(),
+    );
+    world.must(
+        STAFF,
+        MeetingCommand::OfferPairing {
+            device,
+            code: token(3),
+        }
+        .into(),
+    );
+    world.must(
+        Actor::System,
+        MeetingCommand::PairDevice {
+            code: token(3),
+            token: token(4),
+        }
+        .into(),
+    );
+
+    let press = |byte, action| {
+        MeetingCommand::AtDevice {
+            token: token(byte),
+            action,
+        }
+        .into()
+    };
+    let placement = world.place(room, hour(1, 7));
+    for (action, refusal) in [
+        (
+            DeviceAction::CheckIn { booking: pending },
+            Refusal::ApprovalPending,
+        ),
+        (
+            DeviceAction::BookNow {
+                desk: room,
+                placement,
+            },
+            Refusal::ApprovalRequired,
+        ),
+    ] {
+        assert_eq!(
+            world.submit(Actor::System, press(4, action)).result,
+            Err(refusal)
+        );
+    }
+    world.must(STAFF, MeetingCommand::DeleteDevice { device }.into());
+    world.must(STAFF, create(DeviceKind::Door, 5));
+    let email = "anna@example.com".parse().unwrap();
+    world.must(Actor::System, press(5, DeviceAction::Enter { email }));
+}
+
+fn series(world: &mut World, user: UserId, desk: DeskId) {
+    let occurrences = Vec::from([2, 3].map(|day| world.place(desk, hour(day, 9))));
+    let create = Command::CreateSeries {
+        for_user: None,
+        desk,
+        rule: daily(&occurrences),
+        occurrences,
+        answers: Added(None),
+    };
+    let Outcome::Series { series, bookings } = world.must(Actor::Member(user), create) else {
+        panic!("another outcome")
+    };
+    let later = bookings.iter().zip([2, 3]).map(|(it, day)| {
+        (
+            it.id,
+            MoveTo {
+                desk: None,
+                placement: world.place(desk, hour(day, 14)),
+                placed_from: it.version,
+            },
+        )
+    });
+    let change = SeriesChange {
+        series: series.id,
+        from: moment(1, 0),
+        moves: later.collect(),
+        title: None,
+    };
+    world.must(
+        Actor::Member(user),
+        Command::ChangeSeries {
+            since: Since,
+            change,
+        },
+    );
+}
