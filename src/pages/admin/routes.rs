@@ -46,7 +46,10 @@ pub(crate) fn routes() -> Router<Arc<App>> {
         .route("/admin/imports/{list}/refused", post(imports::refused_rows))
         .route("/admin/exports/{list}", get(imports::exports::download))
         // Requests, visitors and devices.
-        .route("/admin/requests", get(meetings::requests::list))
+        .route(
+            "/admin/requests",
+            get(meetings::requests::list).post(meetings::requests::approve_several),
+        )
         .route(
             "/admin/bookings/{id}/approve",
             post(meetings::requests::approve),

@@ -30,7 +30,7 @@ async function answer(form, body) {
     const hint = setTimeout(() => say(words.sending, 0), 400);
     let response = null;
     try {
-      response = await fetch(form.action, {
+      response = await fetch(form.getAttribute("action") ?? location.href, {
         method: "POST",
         body,
         headers: { Accept: "text/html" },

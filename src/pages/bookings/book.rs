@@ -22,7 +22,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    bookings::dry_run::DryRunQuery,
+    bookings::{booking::DetailsEdit, dry_run::DryRunQuery},
     spaces::{
         day::{Day, WhichDay},
         schedule::Slot,
@@ -32,7 +32,7 @@ use mesto_service::{
 use super::{
     guests,
     running::kept_start,
-    title::{book_again, title_input},
+    title::{book_again, move_again, title_input},
     waitlist,
 };
 use crate::{
@@ -462,6 +462,10 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
     let mut wanted = change.parse(id, form.text("version").parse().ok())?;
     let local = mesto_service::Consistency::LOCAL;
     let known = ctx.service().booking_with_place(&caller, local, id).await;
+    let stored = known
+        .as_ref()
+        .map(|it| it.value.shown.details.answers.clone())
+        .unwrap_or_default();
     if let (Ok(known), Some(desk)) = (known, wanted.desk) {
         wanted.starts_at = wanted
             .starts_at
@@ -478,10 +482,21 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         return Ok(warning);
     }
     let keyed = form.write();
-    let call = || ctx.service().move_booking(&caller, &keyed, wanted);
+    let asked = match wanted.desk {
+        Some(desk) => Asked::at(&ctx, desk).await,
+        None => Asked::default(),
+    };
+    let edit = DetailsEdit {
+        answers: form.optional("answered").map(|_| asked.answers(&form)),
+        ..DetailsEdit::default()
+    };
+    let call = || ctx.service().change_booking(&caller, &keyed, wanted, &edit);
     let (moved, waited) = write(call).await;
     match moved {
         Ok(_) => Ok(done(id, "moved", waited)),
+        Err(failure @ Failure::Fields(_)) if is_about_details(&failure) => {
+            move_again(&ctx, &form, (&asked, &stored), failure)
+        }
         Err(failure) => conflict_page(&ctx, &form, failure, &wanted_of(&request), Some(id)).await,
     }
 }

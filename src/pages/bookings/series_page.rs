@@ -1,5 +1,7 @@
 //! The page of a series: its bookings, changing them, and cancelling some or all.
 
+use std::collections::BTreeMap;
+
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{
@@ -20,6 +22,7 @@ use mesto_service::{
 use super::{groups::is_open, row, series::in_the_way};
 use crate::{
     PageError, PageResult,
+    meetings::details::Asked,
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -66,6 +69,12 @@ async fn page(
         Some(next) => desks_like(ctx, next).await,
         None => Vec::new(),
     };
+    // One desk of each zone stands for its rules.
+    let zones = BTreeMap::from_iter(desks.iter().map(|it| (it.zone, it.id)));
+    let mut may_need_approval = false;
+    for desk in zones.into_values() {
+        may_need_approval |= Asked::at(ctx, desk).await.needs_approval;
+    }
     // The URL may be revisited later, so show the note only if it is still true.
     let note = note
         .filter(|it| *it == "cancelled" || matches!(*it, "booked" | "changed") && !open.is_empty());
@@ -80,7 +89,7 @@ async fn page(
         (alert(ctx, problem))
         @if let Some(refused) = refused { (in_the_way(ctx, &refused.parts)) }
         @if !open.is_empty() {
-            div.series-edit { (change_form(ctx, id, (&open, &desks), refused)) (holiday_form(ctx, id, refused)) }
+            div.series-edit { (change_form(ctx, id, (&open, &desks), may_need_approval, refused)) (holiday_form(ctx, id, refused)) }
         }
         ol.bookings { @for placed in &placed { (row(ctx, placed, now)) } }
         div.actions {
@@ -135,6 +144,7 @@ fn change_form(
     ctx: &PageContext,
     id: SeriesId,
     (open, desks): (&[&BookingWithPlace], &[Desk]),
+    may_need_approval: bool,
     refused: Option<&Refused<'_>>,
 ) -> Markup {
     let (locale, refused) = (
@@ -163,7 +173,7 @@ fn change_form(
             form.stack method="post" action={ "/series/" (id) "/change" } data-send {
                 (ctx.hidden_fields())
                 p.hint { (locale.t("series-change-hint")) }
-                @if open.iter().any(|it| it.shown.details.booking.approval.0.is_some()) { p.hint { (locale.t("approval-again")) } }
+                @if may_need_approval { p.hint { (locale.t("approval-again")) } }
                 div.columns {
                     (choice("from", &locale.t("series-change-from"), dates, &sent("from")))
                     (choice("desk", &locale.t("where"), desks, &sent("desk")))

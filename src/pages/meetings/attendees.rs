@@ -9,7 +9,7 @@ use mesto_api::{
 use mesto_booking::{
     bookings::booking::BookingStatus,
     meetings::attendee::{Attendee, Person},
-    query::MAX_PAGE_ITEMS,
+    query::MAX_ATTENDED,
 };
 use mesto_service::{Failure, bookings::booking::Listing};
 
@@ -135,7 +135,7 @@ pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
     let listing = Listing {
         status: Some(BookingStatus::Active),
         before: None,
-        limit: MAX_PAGE_ITEMS,
+        limit: MAX_ATTENDED,
     };
     let (mut all, _) = read(|consistency| ctx.service().invitations(caller, consistency, listing))
         .await?
@@ -151,6 +151,7 @@ pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
                 div.user-text {
                     strong { (when) } " · " (details.desk_label) @if booking.is_pending() { " " span.tag.partly { (locale.t("status-pending")) } }
                     div.fine { (Vec::from_iter(details.title.iter().map(ToString::to_string).chain(invitation.organiser.clone())).join(" · ")) }
+                    a.fine href={ "/bookings/" (booking.id) "/calendar.ics" } download { (locale.t("add-to-calendar")) }
                 }
                 form method="post" action={ "/bookings/" (booking.id) "/decline" } data-send {
                     (ctx.hidden_fields())

@@ -31,7 +31,7 @@ use crate::{
     spaces::booking_id,
 };
 
-/// What a desk asks of the visitor who books it.
+/// The questions and the approval that a desk requires of the visitor.
 #[derive(Debug, Default)]
 pub(crate) struct Asked {
     pub(crate) questions: Vec<Question>,
@@ -113,16 +113,17 @@ impl Asked {
         html! { @if self.is_room || !self.questions.is_empty() {
             details open[is_missing] {
                 summary { (ctx.locale.t(if self.questions.is_empty() { "details-invite" } else if self.is_room { "details-change" } else { "details-answer" })) }
-                (form(ctx, details.booking.id, &inputs))
+                (form(ctx, details.booking.id, Some(details.booking.version), &inputs))
             }
         } }
     }
 }
 
-fn form(ctx: &PageContext, id: BookingId, inputs: &Markup) -> Markup {
+fn form(ctx: &PageContext, id: BookingId, version: Option<u32>, inputs: &Markup) -> Markup {
     html! {
         form.stack method="post" action={ "/bookings/" (id) "/details" } data-send {
             (ctx.hidden_fields())
+            input type="hidden" name="version" value=[version];
             (inputs)
             button { (ctx.locale.t("save")) }
         }
@@ -144,17 +145,18 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, sent: Form)
         ctx.service(),
         sent.write(),
     );
-    let booking = read(|consistency| service.booking(&caller, consistency, id))
+    let details = read(|consistency| service.booking(&caller, consistency, id))
         .await?
         .indexed
         .value
-        .details
-        .booking;
-    let asked = Asked::at(&ctx, booking.desk).await;
+        .details;
+    let asked = Asked::at(&ctx, details.booking.desk).await;
+    let version = sent.text("version").parse().ok();
     let changed = async {
         let edit = DetailsEdit {
             title: None,
-            answers: (!asked.questions.is_empty()).then(|| asked.answers(&sent)),
+            answers: Some(asked.answers(&sent))
+                .filter(|it| !asked.is_room || questions::differ(it, &details.answers)),
             attendees: asked
                 .is_room
                 .then(|| attendees::of_form(&sent))
@@ -165,7 +167,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, sent: Form)
             desk: None,
             starts_at: None,
             ends_at: None,
-            expected_version: None,
+            expected_version: version,
         };
         write(|| service.change_booking(&caller, &keyed, stays, &edit))
             .await
@@ -177,13 +179,13 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, sent: Form)
         Err(failure) => return Err(PageError::of_form(failure, &ctx, &sent)),
     };
     let title = ctx.locale.t("details-change");
-    let main = html! { section.narrow { h1 { (title) } (alert(&ctx, Some(&problem))) (form(&ctx, id, &asked.inputs(&ctx, Some(&sent), Some(&problem)))) } };
+    let main = html! { section.narrow { h1 { (title) } (alert(&ctx, Some(&problem))) (form(&ctx, id, version, &asked.inputs(&ctx, Some(&sent), Some(&problem)))) } };
     Ok(Page::new(title, NavItem::Bookings, main)
         .status(problem.code().status())
         .show(&ctx))
 }
 
-/// Whether other answers or attendees would mend a failure.
+/// Whether other answers or attendees would avoid a failure.
 pub(crate) fn is_about_details(failure: &Failure) -> bool {
     match failure {
         Failure::Fields(errors) => errors.iter().any(|it| {

@@ -36,6 +36,22 @@ pub(crate) fn stored(answers: &[Answer]) -> GivenAnswers {
         .collect()
 }
 
+/// Whether a form changes any stored answer. If not, the answers to questions that have been removed since can stay.
+pub(crate) fn differ(given: &GivenAnswers, answers: &[Answer]) -> bool {
+    let stored = stored(answers);
+    given
+        .iter()
+        .any(|(key, value)| as_text(Some(value)) != as_text(stored.get(key)))
+}
+
+fn as_text(answer: Option<&Value>) -> String {
+    match answer {
+        Some(Value::String(text)) => text.clone(),
+        None | Some(Value::Null | Value::Bool(false)) => String::new(),
+        Some(other) => other.to_string(),
+    }
+}
+
 /// With `is_strict`, the browser asks for the required answers.
 pub(crate) fn inputs(
     ctx: &PageContext,
@@ -54,11 +70,7 @@ fn input(
     problem: Option<&Problem>,
 ) -> Markup {
     let (name, required) = (field_name(question), question.is_required && is_strict);
-    let value = match given {
-        Some(Value::String(text)) => text.clone(),
-        Some(Value::Number(number)) => number.to_string(),
-        _ => String::new(),
-    };
+    let value = as_text(given);
     let label = if question.is_required {
         question.label.to_string()
     } else {

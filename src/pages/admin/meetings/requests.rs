@@ -4,11 +4,14 @@ use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::bookings::wire::info::CancelRequest;
 use mesto_booking::{
-    accounts::account::Role, meetings::approval::Approval, query::MAX_PAGE_ITEMS,
+    accounts::account::Role,
+    bookings::{booking::Booking, group_and_series::MAX_OCCURRENCES},
+    meetings::approval::Approval,
+    query::MAX_PAGE_ITEMS,
     text::Notice as Reason,
 };
 use mesto_service::{
-    Failure, Indexed, Staff,
+    Failure, Indexed, Staff, Write,
     bookings::{
         booking::ShownBooking,
         booking_list::{BookingList, Listed, Next, Order},
@@ -109,14 +112,55 @@ pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
     let main = html! {
         h1 { (locale.t("requests")) }
         p.lead { (locale.t(if all.is_empty() { "requests-none" } else { "requests-why" })) }
-        @for listed in all.iter().take(SHOWN_MAX) { (card(ctx, listed, space_of(listed))) }
+        @for listed in all.iter().take(SHOWN_MAX) { (card(ctx, (listed, &all), space_of(listed))) }
         @if all.len() > SHOWN_MAX { p { (locale.t_with("requests-more", &[("count", (all.len() - SHOWN_MAX).into())])) } }
         @for link in &public { p.hint { (locale.t("requests-public")) " " a href=(link) { (link) } } }
     };
     Ok(page(ctx, Section::Requests, locale.t("requests"), &main).show(ctx))
 }
 
-fn card(ctx: &PageContext, listed: &Listed, space: Option<&str>) -> Markup {
+/// A request of a series offers to approve the whole of it, as it is shown: each of its bookings with its version.
+fn approve_series_form(ctx: &PageContext, booking: &Booking, all: &[Listed]) -> Markup {
+    let dates = all
+        .iter()
+        .map(|it| &it.shown.details.booking)
+        .filter(|it| it.series.is_some() && it.series == booking.series);
+    let dates = Vec::from_iter(dates.map(|it| format!("{}:{}", it.id, it.version)));
+    html! { @if dates.len() > 1 {
+        form method="post" action=(PATH) data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="bookings" value=(dates.join(" "));
+            button.small { (ctx.locale.t_with("approve-series", &[("count", dates.len().into())])) }
+        }
+    } }
+}
+
+/// Approves several requests. One that has changed since it was shown stays in the queue.
+pub(crate) async fn approve_several(
+    StaffContext { ctx, staff, .. }: StaffContext,
+    form: Form,
+) -> PageResult {
+    let (keyed, mut count) = (Write::unkeyed(&ctx.context), 0usize);
+    for item in form.text("bookings").split(' ').take(MAX_OCCURRENCES) {
+        let (id, version) = item.split_once(':').unwrap_or_default();
+        let (id, version) = (booking_id(id)?, version.parse().ok());
+        match write(|| ctx.service().approve(&staff, &keyed, id, version))
+            .await
+            .0
+        {
+            Ok(_) => count += 1,
+            Err(Failure::Refused(_)) => {}
+            Err(failure) => return Err(PageError::of_form(failure, &ctx, &form)),
+        }
+    }
+    Ok(Notice::new(
+        ctx.locale
+            .t_with("notice-approved-several", &[("count", count.into())]),
+    )
+    .at(&ctx, PATH, ""))
+}
+
+fn card(ctx: &PageContext, (listed, all): (&Listed, &[Listed]), space: Option<&str>) -> Markup {
     let (locale, details, booking) = (
         &ctx.locale,
         &listed.shown.details,
@@ -136,6 +180,7 @@ fn card(ctx: &PageContext, listed: &Listed, space: Option<&str>) -> Markup {
                 @if booking.approval.0 == Some(Approval::PendingAgain) { span.tag { (locale.t("request-changed")) } }
                 @if booking.series.is_some() { span.tag { (locale.t("series")) } }
                 div.fine.user-text { (attendees::list(ctx, &details.attendees)) }
+                (approve_series_form(ctx, booking, all))
             }
             form method="post" action={ "/admin/bookings/" (booking.id) "/approve" } data-send {
                 (hidden())

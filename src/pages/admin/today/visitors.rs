@@ -44,11 +44,10 @@ fn rows<'a>(screen: &'a Screen<'_>) -> Vec<Row<'a>> {
             action: format!("/admin/visitors/{}/arrival", it.visitor.id),
         }
     }));
-    for listed in screen
-        .today
-        .bookings
-        .iter()
-        .filter(|it| it.shown.details.booking.is_active())
+    for listed in
+        screen.today.bookings.iter().filter(|it| {
+            it.shown.details.booking.is_active() && !it.shown.details.booking.is_pending()
+        })
     {
         let details = &listed.shown.details;
         rows.extend(

@@ -151,3 +151,5 @@ kind-device-saved = Gerät gespeichert
 kind-device-paired = Tablet gekoppelt
 kind-device-deleted = Gerät widerrufen
 kind-device-used = Aktion an einem Gerät
+approve-series = Alle Termine annehmen ({ $count })
+notice-approved-several = Angenommene Anfragen: { $count }.

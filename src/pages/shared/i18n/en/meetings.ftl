@@ -155,3 +155,5 @@ kind-device-saved = Device saved
 kind-device-paired = Tablet paired
 kind-device-deleted = Device revoked
 kind-device-used = Action at a device
+approve-series = Approve all dates ({ $count })
+notice-approved-several = Requests approved: { $count }.

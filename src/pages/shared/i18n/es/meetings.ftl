@@ -151,3 +151,5 @@ kind-device-saved = Dispositivo guardado
 kind-device-paired = Tableta vinculada
 kind-device-deleted = Dispositivo revocado
 kind-device-used = Acción en un dispositivo
+approve-series = Aprobar todas las fechas ({ $count })
+notice-approved-several = Solicitudes aprobadas: { $count }.

@@ -152,3 +152,5 @@ kind-device-saved = Appareil enregistré
 kind-device-paired = Tablette associée
 kind-device-deleted = Appareil révoqué
 kind-device-used = Action sur un appareil
+approve-series = Approuver toutes les dates ({ $count })
+notice-approved-several = Demandes approuvées : { $count }.

@@ -151,3 +151,5 @@ kind-device-saved = Устройство сохранено
 kind-device-paired = Планшет подключён
 kind-device-deleted = Устройство отозвано
 kind-device-used = Действие на устройстве
+approve-series = Одобрить все даты ({ $count })
+notice-approved-several = Одобрено заявок: { $count }.
