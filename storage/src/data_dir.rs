@@ -6,6 +6,7 @@
 //! DIR/mesto.unfinished  only while the directory is being filled from elsewhere
 //! DIR/db/journal/    the log and metadata
 //! DIR/db/state/      the state, in sled
+//! DIR/db.aside/      only during a rewrite (`rewrite.rs`): the new database, and then the old one
 //! DIR/snapshots/     snapshot files
 //! ```
 //!
@@ -41,13 +42,14 @@ use crate::disk_engine::DiskEngine;
 use crate::frame::{frame, unframe};
 use crate::journal::SEGMENT_BYTES;
 use crate::snapshot_files::{DirSnapshots, SnapshotFiles};
-use crate::util::sync_directory;
+use crate::util::{remove_directory, sync_directory};
 use crate::{Engine, Order, StorageError, Tree};
 
 const LOCK_FILE: &str = "lock";
 const MARKER_FILE: &str = "mesto.marker";
 const UNFINISHED_FILE: &str = "mesto.unfinished";
 const DATABASE: &str = "db";
+pub(crate) const SPARE_DATABASE: &str = "db.aside";
 const SNAPSHOTS: &str = "snapshots";
 const ID_KEY: &[u8] = b"storage.id";
 const SEAL_KEY: &[u8] = b"storage.seal";
@@ -173,6 +175,7 @@ impl DataDir {
                 database.join(part).display()
             )));
         }
+        remove_spare(path)?;
         let engine = DiskEngine::open(&database, options.cache_bytes, options.segment_bytes)?;
         // The database renames files of its own when it opens.
         sync_directories(&database)?;
@@ -251,6 +254,23 @@ pub(crate) fn database_path(path: &Path) -> PathBuf {
 
 pub(crate) fn snapshots_path(path: &Path) -> PathBuf {
     path.join(SNAPSHOTS)
+}
+
+/// Removes the database that a rewrite has left beside the real one. The rename that exchanged them must be durable first.
+pub(crate) fn remove_spare(path: &Path) -> Result<(), StorageError> {
+    let spare = path.join(SPARE_DATABASE);
+    if spare.exists() {
+        sync_directory(path)?;
+        remove_directory(&spare)?;
+        sync_directory(path)?;
+    }
+    Ok(())
+}
+
+/// Makes a new database fit an existing marker.
+pub(crate) fn stamp(engine: &DiskEngine, marker: Marker) -> Result<(), StorageError> {
+    engine.stamp(ID_KEY, &frame(ID_KEY, &marker.storage_id.to_be_bytes())?)?;
+    engine.stamp(SEAL_KEY, &frame(SEAL_KEY, &marker.seals.to_be_bytes())?)
 }
 
 /// Whether the directory was to be filled, and that did not come to its end.
@@ -443,7 +463,7 @@ fn write_marker(path: &Path, marker: Marker) -> Result<(), StorageError> {
 }
 
 /// Syncs everything in `directory` and below, since sled never syncs its `conf`, nor the names of its files.
-fn sync_directories(directory: &Path) -> Result<(), StorageError> {
+pub(crate) fn sync_directories(directory: &Path) -> Result<(), StorageError> {
     let failed = |error| StorageError::file("sync the files in", directory, error);
     for entry in fs::read_dir(directory).map_err(failed)? {
         let path = entry.map_err(failed)?.path();

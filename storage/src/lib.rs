@@ -40,8 +40,8 @@
 //!   caller's ([`LogWriter::run`], [`StateWriter::run`]).
 //! - It does not notice the loss of what was written after the last seal if a process was killed
 //!   *and* its files were then damaged; the other replicas have it.
-//! - It does not encrypt, compress or shrink files. sled's file never shrinks; its space is used
-//!   again.
+//! - It does not encrypt files, or shrink them while they are open: sled uses its space again. [`rewrite()`] shrinks a
+//!   closed store.
 //! - It does not defend against someone who writes into the directory on purpose.
 
 mod data_dir;
@@ -55,6 +55,7 @@ mod journal;
 mod log;
 mod memory;
 mod panics;
+mod rewrite;
 mod sled_engine;
 pub mod snapshot;
 mod snapshot_files;
@@ -73,6 +74,7 @@ pub use log::{
 };
 pub use memory::{DiskCounts, MemoryDisk, PowerLoss, TailLoss};
 pub use panics::panic_is_caught;
+pub use rewrite::{RewritePlan, rewrite};
 pub use snapshot_files::{SnapshotFiles, SnapshotReader, SnapshotWriter};
 pub use state::{
     Applied, Digest, Import, MAX_APPLIED_RECORD_BYTES, Mark, ReadSnapshot, State, StateOptions,

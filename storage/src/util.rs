@@ -1,6 +1,7 @@
 //! Small helpers that several modules share.
 
-use std::fs::File;
+use std::fs::{self, File};
+use std::io;
 use std::path::Path;
 
 use crate::StorageError;
@@ -10,6 +11,16 @@ pub(crate) fn sync_directory(directory: &Path) -> Result<(), StorageError> {
     File::open(directory)
         .and_then(|file| file.sync_all())
         .map_err(|error| StorageError::file("sync", directory, error))
+}
+
+/// Removes a directory with its contents, if it exists.
+pub(crate) fn remove_directory(path: &Path) -> Result<(), StorageError> {
+    match fs::remove_dir_all(path) {
+        Err(error) if error.kind() != io::ErrorKind::NotFound => {
+            Err(StorageError::file("remove", path, error))
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Bytes as hexadecimal digits, for messages that name a key.

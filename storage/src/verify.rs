@@ -16,7 +16,6 @@
 
 use std::fmt;
 use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -29,9 +28,10 @@ use crate::log::inspect;
 use crate::panics::catching;
 use crate::snapshot::{self, SnapshotSummary};
 use crate::snapshot_files::{DirSnapshots, SnapshotFiles};
+use crate::util::remove_directory;
 use crate::{Digest, StorageError, state};
 
-const TEMP_NAME: &str = "verify.aside";
+pub(crate) const TEMP_NAME: &str = "verify.aside";
 const CACHE_BYTES: u64 = 64 * 1024 * 1024;
 
 #[derive(Debug, Clone, Default)]
@@ -202,7 +202,7 @@ fn check_database(
     }
 }
 
-fn check_contents(
+pub(crate) fn check_contents(
     engine: &Arc<DiskEngine>,
     marker: Option<Marker>,
     report: &mut VerifyReport,
@@ -305,13 +305,4 @@ fn copy_directory(from: &Path, to: &Path) -> Result<(), StorageError> {
         }
     }
     Ok(())
-}
-
-fn remove_directory(path: &Path) -> Result<(), StorageError> {
-    match fs::remove_dir_all(path) {
-        Err(error) if error.kind() != io::ErrorKind::NotFound => {
-            Err(StorageError::file("remove", path, error))
-        }
-        _ => Ok(()),
-    }
 }

@@ -8,7 +8,7 @@
 //! ```
 
 use crate::frame::{frame, unframe};
-use crate::{Engine, StorageError, Tree, Value};
+use crate::{Engine, Order, StorageError, Tree, Value};
 
 const BASE_KEY: &[u8] = b"log.base";
 const PURGE_KEY: &[u8] = b"log.purge";
@@ -31,6 +31,16 @@ pub(super) fn write_meta(
 
 pub(super) fn read_meta(engine: &dyn Engine, key: &str) -> Result<Option<Vec<u8>>, StorageError> {
     read(engine, &meta_key(key))
+}
+
+/// Copies all of the caller's metadata values.
+pub(crate) fn copy_meta(from: &dyn Engine, to: &dyn Engine) -> Result<(), StorageError> {
+    let prefix = meta_key("");
+    let all = from.scan(Tree::Meta, &prefix, &[], Order::Ascending, usize::MAX)?;
+    for (key, value) in all.into_iter().filter(|(key, _)| key.starts_with(&prefix)) {
+        to.insert(Tree::Meta, &key, Value::try_from(value)?)?;
+    }
+    Ok(())
 }
 
 pub(super) fn encode_floor(index: u64, mark: &[u8]) -> Result<Value, StorageError> {

@@ -47,6 +47,7 @@ use bytes::Bytes;
 use parking_lot::{Condvar, Mutex};
 
 use self::core::{Change, Core, Refusal};
+pub(crate) use self::metadata::copy_meta;
 pub(crate) use self::recovery::inspect;
 use self::sync_timer::SyncTimer;
 pub use self::sync_timer::{SYNC_BOUNDS_US, SyncTimes};

@@ -8,6 +8,7 @@ mod log_failures;
 mod log_model;
 mod power_cuts;
 mod read_snapshots;
+mod rewrite;
 mod snapshots;
 mod state_model;
 mod state_tables;

@@ -7,7 +7,6 @@ pub mod api;
 pub mod checker;
 #[cfg(feature = "nodes")]
 pub mod faketime;
-#[cfg(feature = "nodes")]
 pub mod folders;
 #[cfg(feature = "nodes")]
 pub mod harness;

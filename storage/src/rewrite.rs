@@ -1,0 +1,163 @@
+//! Offline compaction: rewrites the store of a stopped node into new files, which hold nothing that was deleted.
+//!
+//! The new database is built beside the old one, with the same storage id and count of seals, so the marker fits both. It is reopened and
+//! checked, and then one atomic rename exchanges the two. After a crash at any moment `db` is one of them, whole, and the next open
+//! removes the other.
+
+use std::fs;
+use std::os::unix::fs::MetadataExt;
+use std::path::Path;
+use std::sync::{Arc, mpsc};
+
+use rustix::fs::{CWD, RenameFlags, renameat_with};
+
+use crate::data_dir::{
+    Marker, SPARE_DATABASE, check_belongs, database_path, is_unfinished, lock, read_marker,
+    remove_spare, snapshots_path, stamp, sync_directories,
+};
+use crate::disk_engine::DiskEngine;
+use crate::journal::SEGMENT_BYTES;
+use crate::panics::catching;
+use crate::snapshot_files::DirSnapshots;
+use crate::util::{remove_directory, sync_directory};
+use crate::{
+    Done, Log, LogOptions, LogWriter, SnapshotFiles, State, StateOptions, StorageError,
+    VerifyReport, log, verify,
+};
+
+const CACHE_BYTES: u64 = 32 << 20;
+/// The number of bytes that are copied at a time.
+const PAGE_BYTES: usize = 1 << 20;
+
+/// The choices of a rewrite that depend on the meaning of the caller's bytes.
+#[derive(Debug, Clone)]
+pub struct RewritePlan {
+    /// The purge mark for the state's applied index; `None` if nothing has been applied.
+    pub purge_mark: Option<Vec<u8>>,
+    /// See [`State::enable_compression`].
+    pub compresses: bool,
+}
+
+/// Rewrites the data directory `path`, and removes its snapshot files. The state, the metadata and the log records after the applied
+/// index stay. Returns the report on the new store.
+///
+/// # Errors
+/// `Locked` while a node runs on it; `Refused` if it is no data directory or belongs to another user; `Corruption`; `Io`, for example on
+/// a full disk; or the error of `plan`. No error loses data.
+pub fn rewrite<E: From<StorageError>>(
+    path: &Path,
+    plan: impl FnOnce(&Log, &State) -> Result<RewritePlan, E>,
+) -> Result<VerifyReport, E> {
+    let (database, spare) = (database_path(path), path.join(SPARE_DATABASE));
+    let incomplete =
+        || StorageError::refused(format!("{} holds no complete store", path.display()));
+    check_owner(&database)?;
+    if is_unfinished(path) || DiskEngine::missing(&database).is_some() {
+        return Err(incomplete().into());
+    }
+    let _lock = lock(path)?;
+    let marker = read_marker(path)?.ok_or_else(incomplete)?;
+    remove_spare(path)?;
+    remove_directory(&path.join(verify::TEMP_NAME))?;
+
+    let replace = || -> Result<VerifyReport, E> {
+        let old = open(&database)?;
+        sync_directories(&database)?;
+        check_belongs(&old, marker)?;
+        let (log, _log_writer) = Log::open(old.clone(), LogOptions::default())?;
+        let (state, _state_writer) = State::open(old.clone(), &log, StateOptions::default())?;
+        let plan = plan(&log, &state)?;
+        let new = open(&spare)?;
+        stamp(&new, marker)?;
+        log::copy_meta(old.as_ref(), new.as_ref())?;
+        copy(&log, &state, plan, new, &DirSnapshots::existing(path))?;
+        let report = check(&spare, marker)?;
+        sync_directories(&spare)?;
+        sync_directory(path)?;
+        renameat_with(CWD, &spare, CWD, &database, RenameFlags::EXCHANGE)
+            .map_err(|error| StorageError::file("atomically replace", &database, error.into()))?;
+        Ok(report)
+    };
+    let replaced = catching(replace).map_err(StorageError::corruption);
+    let removed = remove_spare(path);
+    let report = replaced??;
+    removed?;
+    let snapshots = DirSnapshots::open(&snapshots_path(path))?;
+    for name in snapshots.list()? {
+        snapshots.remove(&name)?;
+    }
+    Ok(report)
+}
+
+/// The node could not write to files that another user has made, such as root.
+fn check_owner(database: &Path) -> Result<(), StorageError> {
+    let metadata =
+        fs::metadata(database).map_err(|error| StorageError::file("open", database, error))?;
+    if metadata.uid() == rustix::process::geteuid().as_raw() {
+        return Ok(());
+    }
+    Err(StorageError::refused(format!(
+        "{} belongs to the user with id {}: run this as that user",
+        database.display(),
+        metadata.uid()
+    )))
+}
+
+fn open(database: &Path) -> Result<Arc<DiskEngine>, StorageError> {
+    DiskEngine::open(database, CACHE_BYTES, SEGMENT_BYTES).map(Arc::new)
+}
+
+/// Copies the state and the records that it lacks. `disk` stops the copy before it fills a disk that others may be using.
+fn copy(
+    log: &Log,
+    state: &State,
+    plan: RewritePlan,
+    into: Arc<DiskEngine>,
+    disk: &DirSnapshots,
+) -> Result<(), StorageError> {
+    let (new_log, mut writer) = Log::open(into.clone(), LogOptions::default())?;
+    let (new_state, _state_writer) = State::open(into, &new_log, StateOptions::default())?;
+    if plan.compresses {
+        new_state.enable_compression();
+    }
+    let mut next = 0;
+    if let Some(mark) = plan.purge_mark {
+        let (mut entries, mut import) = (state.read_snapshot(), new_state.import()?);
+        let mut bytes = 0;
+        while let Some(page) = entries.next_page(PAGE_BYTES)? {
+            bytes += PAGE_BYTES as u64;
+            disk.check_room(bytes)?;
+            import.put_page(page)?;
+        }
+        import.finish(state.applied(), state.digest())?;
+        let applied = state.applied().index;
+        write(&mut writer, |done| new_log.purge_to(applied, mark, done))?;
+        next = applied + 1;
+    }
+    loop {
+        let records = log.read(next, u64::MAX, PAGE_BYTES)?;
+        let Some(last) = records.last() else {
+            return new_state.flush();
+        };
+        next = last.index + 1;
+        write(&mut writer, |done| new_log.append(records, done))?;
+    }
+}
+
+/// Makes one change of a log durable, on this thread.
+fn write(writer: &mut LogWriter, change: impl FnOnce(Done)) -> Result<(), StorageError> {
+    let (sender, result) = mpsc::channel();
+    change(Box::new(move |outcome| drop(sender.send(outcome))));
+    while writer.step() {}
+    result.try_recv().unwrap_or(Err(StorageError::Closed))
+}
+
+/// Reads the whole new database. Opening it also makes sled write its checkpoint, which shortens the node's next start.
+fn check(database: &Path, marker: Marker) -> Result<VerifyReport, StorageError> {
+    let mut report = VerifyReport::default();
+    verify::check_contents(&open(database)?, Some(marker), &mut report, &mut |_, _| {});
+    match report.damages.first() {
+        Some(damage) => Err(StorageError::corruption(format!("the new files: {damage}"))),
+        None => Ok(report),
+    }
+}
