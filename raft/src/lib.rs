@@ -75,6 +75,7 @@ pub use peer::transport::{
     http_client_builder,
 };
 pub use peer::wire::{ClusterKey, Refusal};
+pub use restore::compact::compact;
 pub use restore::{
     INDEX_LEAP, RestoreError, RestoreOptions, RestoreSource, RestoreTarget, Restored,
     SurvivingDisk, SurvivingDiskInfo, restore,

@@ -28,6 +28,8 @@
 //! Whether the old cluster is really gone, which nobody can know from one disk. Each target records the old cluster's addresses
 //! (see [`crate::history`]), and its node asks there before it serves.
 
+pub(crate) mod compact;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::ops::RangeInclusive;

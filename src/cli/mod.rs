@@ -1,6 +1,6 @@
 //! The `mesto` command line (CLI).
 //!
-//! `serve` is a node, and `dev` runs several. `verify` reads the directory of a stopped node; `restore` and `recover` fill
+//! `serve` is a node, and `dev` runs several. `verify` reads the directory of a stopped node, and `compact` rewrites it; `restore` and `recover` fill
 //! empty ones; `init` and `join` set up a machine.
 //! Every other command is a client that speaks the public HTTP API to a running cluster,
 //! authenticated by the operator token, so it can do nothing that the API does not offer, and works
@@ -14,6 +14,7 @@ mod backup;
 mod check_config;
 mod client;
 mod cluster;
+mod compact;
 mod config;
 pub mod demo;
 mod dev;
@@ -172,6 +173,11 @@ enum Command {
     /// It leaves the data unchanged and works on a copy beside it (DIR/verify.aside, removed afterwards), so it needs as much
     /// free space as the data takes. Exit code 1 if something is wrong.
     Verify(verify::VerifyArgs),
+    /// Rewrite the store of a stopped node as small as it can be, without what was deleted
+    ///
+    /// Compact one node at a time, and the cluster keeps serving. It needs free space for a second copy of the data. If the command
+    /// is interrupted or the disk is full, nothing is lost: start the node, or run it again.
+    Compact(compact::CompactArgs),
     /// Check the configuration without starting a node
     ///
     /// Exit code 1 if a node would refuse the file, or would start and log a mistake in it.
@@ -237,6 +243,7 @@ fn execute(command: Command) -> anyhow::Result<ExitCode> {
         Command::Rejoin(args) => client_runtime()?.block_on(Box::pin(rejoin::run(&args))),
         Command::Serve(args) => serve::run(&args),
         Command::Verify(args) => verify::run(&args),
+        Command::Compact(args) => compact::run(&args),
         Command::CheckConfig(args) => check_config::run(&args),
         Command::Backup(args) => client_runtime()?.block_on(Box::pin(backup::run(&args))),
         Command::Restore(args) => client_runtime()?.block_on(Box::pin(restore::restore(&args))),

@@ -7,11 +7,11 @@
 use std::fmt;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use mesto_testing::folders::files;
+use mesto_testing::folders::{self, files};
 use mesto_testing::processes::{Cluster, OPERATOR};
 
 use crate::disk::Disk;
@@ -36,6 +36,8 @@ enum Kind {
     Witness,
     /// One was down for so long that it needs a snapshot, and loses power while it catches up.
     CatchingUp,
+    /// As `Witness`, but the node with the only copy is killed, and loses power during `mesto compact`.
+    Compacting,
 }
 
 /// The victim's activity when the power is cut.
@@ -59,12 +61,14 @@ impl fmt::Display for Finding {
 /// Counts of the situations that the cuts produced, to show that a run exercised them.
 #[derive(Debug, Default)]
 struct Coverage {
-    kinds: [usize; 4],
+    kinds: [usize; 5],
     at_snapshot: usize,
     /// Nodes whose files were not the same after the cut: it really took something.
     lost_data: usize,
     /// Snapshots that were cut off half-written.
     half_snapshots: usize,
+    /// Compactions that were cut off while both databases existed.
+    half_compactions: usize,
     /// Starts that found tables of the state which a cut had left half-written or half-removed.
     leftovers: usize,
     /// Logs that had been purged between two cuts.
@@ -107,7 +111,13 @@ pub(crate) async fn run(
     };
     let mut kinds = Vec::new();
     while kinds.len() < count {
-        let mut round = [Kind::All, Kind::One, Kind::Witness, Kind::CatchingUp];
+        let mut round = [
+            Kind::All,
+            Kind::One,
+            Kind::Witness,
+            Kind::CatchingUp,
+            Kind::Compacting,
+        ];
         fixture.rng.shuffle(&mut round);
         kinds.extend(round);
     }
@@ -152,7 +162,7 @@ impl Fixture<'_> {
                 self.people.end(load).await?;
                 self.power_on(&[victim]).await.context(Finding)?;
             }
-            Kind::Witness => {
+            Kind::Witness | Kind::Compacting => {
                 let mut roles = NODES;
                 self.rng.shuffle(&mut roles);
                 let [witness, silent, behind] = roles;
@@ -161,7 +171,11 @@ impl Fixture<'_> {
                 let load = self.people.begin(&self.nodes);
                 self.wait_for(moment, witness).await;
                 freeze(&self.nodes, silent)?;
-                self.cut(&[witness]).await?;
+                if kind == Kind::Compacting {
+                    self.cut_while_compacting(witness).await?;
+                } else {
+                    self.cut(&[witness]).await?;
+                }
                 self.nodes.kill(silent);
                 self.people.end(load).await?;
                 self.power_on(&[witness]).await.context(Finding)?;
@@ -241,6 +255,33 @@ impl Fixture<'_> {
         Ok(())
     }
 
+    /// Times the compaction of a copy of the node's data, and cuts the power at a random point of the real one.
+    async fn cut_while_compacting(&mut self, id: u64) -> anyhow::Result<()> {
+        self.nodes.kill(id);
+        let compact = || self.nodes.mesto(&["compact", "--node", &id.to_string()]);
+        let trial = self.nodes.data(id).with_extension("trial");
+        folders::copy(&self.nodes.data(id), &trial);
+        let began = std::time::Instant::now();
+        let output = compact().env("MESTO_DATA_DIR", &trial).output()?;
+        let took_ms = u64::try_from(began.elapsed().as_millis())?;
+        ensure!(output.status.success(), "compact failed: {output:?}");
+        folders::remove(&trial);
+
+        let mut process = compact()
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()?;
+        self.pause(took_ms / 4, took_ms + 10).await;
+        let cut = self.disk(id).cut();
+        process.kill()?;
+        process.wait()?;
+        cut?;
+        self.disk(id).repower()?;
+        self.coverage.half_compactions +=
+            usize::from(self.nodes.data(id).join("db.aside").exists());
+        Ok(())
+    }
+
     fn disk(&self, id: u64) -> &Disk {
         let at = NODES.iter().position(|node| *node == id);
         &self.disks[at.expect("a node of this cluster")]
@@ -275,11 +316,11 @@ impl Fixture<'_> {
 impl Coverage {
     /// Prints what happened, and demands that what must have happened did.
     fn report(&self, count: usize) -> anyhow::Result<()> {
-        let [all, one, witness, catching_up] = self.kinds;
+        let [all, one, witness, catching_up, compacting] = self.kinds;
         println!(
             "{count} cuts: {all} of all nodes, {one} of one, {witness} of the only one that knew, {catching_up} while \
-             catching up; {} at a snapshot",
-            self.at_snapshot
+             catching up, {compacting} while compacting ({} of them midway); {} at a snapshot",
+            self.half_compactions, self.at_snapshot
         );
         println!(
             "{} disks lost something; {} snapshots were cut off half-written; {} starts found tables left over; \

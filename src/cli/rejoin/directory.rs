@@ -28,6 +28,17 @@ pub(super) struct Directory {
     existed: bool,
 }
 
+/// The folders of old data that rejoins have left beside a data directory, or inside it.
+pub(in crate::cli) fn old_data(data: &Path) -> impl Iterator<Item = PathBuf> {
+    let places = [data.with_added_extension(OLD_PREFIX), data.join(OLD_PREFIX)];
+    places.into_iter().flat_map(|place| {
+        let place = std::path::absolute(&place).unwrap_or(place);
+        let entries = place.parent().and_then(|it| fs::read_dir(it).ok());
+        let paths = entries.into_iter().flatten().flatten().map(|it| it.path());
+        paths.filter(move |it| it.to_string_lossy().starts_with(&*place.to_string_lossy()))
+    })
+}
+
 /// An empty store.
 pub(super) struct Store {
     pub(super) path: PathBuf,

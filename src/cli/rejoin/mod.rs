@@ -21,6 +21,7 @@ use mesto_raft::{
 };
 
 use self::directory::Directory;
+pub(super) use self::directory::old_data;
 use super::serve::choose_node;
 use super::{DEFAULT_TIMEOUT_S, say, setup};
 use crate::config::{Config, NodeSettings, Replacement, Setup, with_node_id, write_private_file};

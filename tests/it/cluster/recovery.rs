@@ -3,6 +3,7 @@
 use std::fs;
 use std::time::Duration;
 
+use mesto_testing::folders::files;
 use reqwest::Method;
 use serde_json::json;
 
@@ -284,4 +285,55 @@ async fn an_account_with_its_sessions_lives_on_every_node() {
         .await
         .expect("a response");
     assert_eq!(none.status, 401, "{none:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn compacting_each_node_in_turn_keeps_every_booking_and_no_removed_title() {
+    const TITLE: &str = "Zyzzyva";
+    let mut cluster = Cluster::start("[mail]\ntransport = \"off\"").await;
+    cluster.space("house", 1).await;
+    let people = cluster.people("crowd", 1).await;
+    let (anna, token) = (&people[0], &people[0].token);
+    let cell = cluster.cells("house", 5, token).await.remove(0);
+    let wish = json!({"desk": cell.desk, "starts_at": cell.starts_at, "title": TITLE});
+    let booking = cluster.post(1, "/bookings", token, &wish).await.body;
+    let path = format!("/bookings/{}", booking["id"].as_str().expect("an id"));
+    cluster
+        .post(1, "/cluster/snapshot", OPERATOR, &json!({}))
+        .await;
+    let removed = cluster
+        .call(
+            1,
+            Method::PATCH,
+            &path,
+            Some(token),
+            None,
+            Some(&json!({"title": null})),
+        )
+        .await;
+    assert_eq!(removed.expect("a response").status, 200);
+
+    let mut count = 1;
+    for id in cluster.ids() {
+        cluster.converge().await;
+        let (data, words) = (cluster.data(id), ["compact", "--node", &id.to_string()]);
+        let has_title = || {
+            let mut contents = files(&data)
+                .into_iter()
+                .map(|it| fs::read(it).expect("a file"));
+            contents.any(|it| String::from_utf8_lossy(&it).contains(TITLE))
+        };
+        let refused = cluster.try_done(&words).expect_err("the node runs");
+        assert!(refused.to_string().contains("stop the node"), "{refused}");
+        cluster.terminate(id);
+        assert!(has_title());
+        cluster.done(&words);
+        assert!(!has_title());
+        let leader = cluster.leader_but(Some(id)).await;
+        count += cluster.book_day(leader, &people, id.cast_signed()).await;
+        cluster.spawn(id);
+        cluster.ready().await;
+    }
+    cluster.converge().await;
+    assert_eq!(cluster.active(3, anna).await.len(), count);
 }

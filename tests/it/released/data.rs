@@ -197,6 +197,22 @@ async fn the_disk_of_a_killed_node_is_served_with_the_commands_in_its_log() {
     }
 }
 
+#[tokio::test]
+async fn the_disks_are_served_after_compaction() {
+    for (release, name) in releases().flat_map(|it| [(it, "stopped"), (it, "killed")]) {
+        let cluster = quiet_cluster(release);
+        release.unpack(name, cluster.folder());
+        let said = cluster.done(&["compact"]);
+        assert_eq!(said.contains("not applied yet"), name == "killed", "{said}");
+        assert_eq!(
+            is_compressed(&cluster.data(1)),
+            release.format >= 7,
+            "{name}"
+        );
+        assert_served(cluster, release, name).await;
+    }
+}
+
 /// A serving node adds entries of its own at once, so only `recover` shows the state at the end of the old log.
 #[test]
 fn the_log_of_a_killed_node_replays_to_the_digest_of_the_release() {
@@ -216,15 +232,21 @@ fn the_disks_have_compressed_tables_from_format_7() {
     for (release, name) in releases().flat_map(|it| [(it, "stopped"), (it, "killed")]) {
         let folder = tempfile::tempdir().expect("a temporary directory");
         release.unpack(name, folder.path());
-        let disk = DataDir::open(&folder.path().join("node-1"), &DataDirOptions::default());
-        let disk = disk.expect("a data directory");
-        // The keys of tables start with 1, and the last piece of a compressed block ends with 2.
-        let pieces = (disk.engine()).scan(Tree::State, &[1], &[2], Order::Ascending, 10_000);
-        let pieces = pieces.expect("a readable store");
-        let is_compressed = pieces.iter().any(|(_, piece)| piece.last() == Some(&2));
-        assert!(!pieces.is_empty(), "{name}");
-        assert_eq!(is_compressed, release.format >= 7, "{name}");
+        assert_eq!(
+            is_compressed(&folder.path().join("node-1")),
+            release.format >= 7,
+            "{name}"
+        );
     }
+}
+
+fn is_compressed(data: &Path) -> bool {
+    let disk = DataDir::open(data, &DataDirOptions::default()).expect("a data directory");
+    // The keys of tables start with 1, and the last piece of a compressed block ends with 2.
+    let pieces = (disk.engine()).scan(Tree::State, &[1], &[2], Order::Ascending, 10_000);
+    let pieces = pieces.expect("a readable store");
+    assert!(!pieces.is_empty());
+    pieces.iter().any(|(_, piece)| piece.last() == Some(&2))
 }
 
 #[tokio::test]

@@ -1,0 +1,91 @@
+//! `mesto compact`: rewrites the store of a stopped node, without what was deleted.
+
+use std::fs;
+use std::os::unix::fs::MetadataExt as _;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+use clap::Args;
+use indicatif::HumanBytes;
+use mesto_raft::{App as _, RestoreError};
+use mesto_storage::StorageError;
+
+use super::{rejoin::old_data, say, serve::choose_node};
+use crate::config::Config;
+use crate::node::BookingApp;
+
+#[derive(Debug, Args)]
+pub(super) struct CompactArgs {
+    /// The configuration
+    #[arg(
+        long,
+        value_name = "FILE",
+        env = "MESTO_CONFIG",
+        default_value = "cluster.toml"
+    )]
+    config: PathBuf,
+    /// The id of this node in the configuration; needed only if it names several
+    #[arg(long, value_name = "N", env = "MESTO_NODE")]
+    node: Option<u64>,
+}
+
+pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
+    let config = Config::load(&args.config)?;
+    let data = match choose_node(&config, &args.config, args.node)? {
+        Ok(node) => config.data_dir(node),
+        Err(code) => return Ok(code),
+    };
+    let before = HumanBytes(disk_usage(&data));
+    let report = mesto_raft::compact(&data, &BookingApp.formats()).map_err(|error| {
+        let advice = match &error {
+            RestoreError::Storage(StorageError::Locked { .. }) => "stop the node first".to_owned(),
+            RestoreError::Storage(StorageError::Corruption { .. }) => "check it with `mesto verify`".to_owned(),
+            RestoreError::Storage(StorageError::Io { .. } | StorageError::Poisoned { .. }) => {
+                format!("no data was lost; see that the disk works and has {before} and another 64 MiB free, and try again")
+            }
+            _ => "nothing was changed".to_owned(),
+        };
+        anyhow::Error::new(error).context(format!("cannot compact {} ({advice})", data.display()))
+    })?;
+    let after = HumanBytes(disk_usage(&data));
+    say(&format!(
+        "compacted {} from {before} to {after}",
+        data.display()
+    ));
+    if let Some((first, last)) = report.log {
+        say(&format!(
+            "log entries {first} to {last} were not applied yet, and are kept. If they erase somebody, start the node, stop it with \
+             SIGTERM and compact it again"
+        ));
+    }
+    let mail = config
+        .mail
+        .spool
+        .clone()
+        .unwrap_or_else(|| data.join("mail"));
+    for folder in old_data(&data)
+        .chain([mail])
+        .filter(|it| disk_usage(it) > 0)
+    {
+        say(&format!(
+            "{} is not part of the store, and may hold erased data: remove it if you do not need it",
+            folder.display()
+        ));
+    }
+    Ok(ExitCode::SUCCESS)
+}
+
+/// The bytes that the readable files below a folder take on the disk.
+fn disk_usage(folder: &Path) -> u64 {
+    let size = |entry: fs::DirEntry| match entry.metadata() {
+        Ok(it) if it.is_dir() => disk_usage(&entry.path()),
+        Ok(it) => it.blocks() * 512,
+        Err(_) => 0,
+    };
+    fs::read_dir(folder)
+        .into_iter()
+        .flatten()
+        .flatten()
+        .map(size)
+        .sum()
+}
