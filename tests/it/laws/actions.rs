@@ -3,8 +3,8 @@
 use futures_util::future::LocalBoxFuture;
 
 use super::{
-    Checked, administration, bookings, changes, emails, files, front_desk, managers, memberships,
-    offers, rights, totals, world::World,
+    Checked, administration, bookings, changes, devices, emails, files, front_desk, managers,
+    meetings, memberships, offers, rights, totals, world::World,
 };
 
 type Action = for<'a> fn(&'a mut World) -> LocalBoxFuture<'a, Checked>;
@@ -53,12 +53,20 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     4 administration::remove_or_restore,
     16 memberships::change_terms,
     12 memberships::give_or_remove_pass,
+    5 memberships::book_beyond_allowance,
     10 memberships::book_overnight,
     2 memberships::reach_month_end,
-    6 managers::invite,
+    14 managers::invite,
     2 managers::remove_member,
     6 managers::book_for_member,
     2 managers::overstep,
+    12 meetings::decide,
+    14 meetings::invite,
+    2 meetings::expect_visitor,
+    10 meetings::ask_as_outsider,
+    10 meetings::change_series,
+    8 devices::use_display,
+    5 devices::use_door,
 ];
 
 /// Every scenario ends with these.

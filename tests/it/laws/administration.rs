@@ -73,6 +73,7 @@ async fn set_up_allowances(world: &World) -> Checked {
         ),
         ("plans", json!({"name": OPEN_PLAN})),
         ("teams", json!({"name": "Visitors"})),
+        ("teams", json!({"name": "Beta"})),
         (
             "teams",
             json!({"name": "Acme", "allowances": [{"unit": "hours", "amount": 12}]}),

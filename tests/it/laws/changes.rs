@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::{
     Checked, Law,
     features::{CANCEL_NOTICE_MINUTES, Feature, SHORTEST_SLOTS},
-    offers,
+    meetings, offers,
     world::{Name, World, merged, span, text},
 };
 use crate::api::fixture::Response;
@@ -35,14 +35,18 @@ pub(super) async fn change(
         .app
         .look(|store| query::booking(store, old.id))
         .expect("it was moved");
+    meetings::check_change(world, who, old, &new)?;
     let is_soon = old
         .checked_in_at
         .is_some_and(|at| new.interval.starts().ms_since(at) <= 12 * HOUR_MS);
     let stays = new.space == old.space
+        && !new.is_pending()
         && new.interval.overlaps(old.interval)
         && (new.interval.starts() <= old.interval.starts() || is_soon);
     let kept = [
         "/title",
+        "/answers",
+        "/attendees/0/email",
         "/guest/name",
         "/guest/email",
         "/series",
@@ -56,7 +60,7 @@ pub(super) async fn change(
     let adds = new.desk != old.desk || !old.interval.covers(new.interval);
     let is_active = world
         .name_of(old.user)
-        .is_some_and(|name| world.user(name).is_active());
+        .is_none_or(|name| world.user(name).is_active());
     Law::Rights.require(
         is_active || !adds,
         "a suspended member gets more",
@@ -139,7 +143,10 @@ pub(super) async fn extend(world: &mut World) -> Checked {
     // A desk of another zone or kind takes the whole booking into other quotas.
     let is_alike =
         (desk.zone, desk.kind()) == (booking.zone, booking.kind()) && !booking.is_guest();
-    let holds = response.status.is_success() || !is_free || !is_alike || code == "too_long";
+    // A running booking cannot wait for a decision.
+    let cannot_wait = code == "approval_required" && booking.is_running(world.now());
+    let holds =
+        response.status.is_success() || !is_free || !is_alike || code == "too_long" || cannot_wait;
     Law::GivingBack.require(
         holds,
         format!("an extension by a free slot is refused with {code}"),

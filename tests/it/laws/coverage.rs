@@ -45,7 +45,7 @@ const UNRELATED: &[&str] = &[
     "SetUserDisabled",
 ];
 
-/// The situations that the laws of allowances and managers must have met.
+/// The situations that the laws of allowances, managers and devices must have met.
 const CASES: &[&str] = &[
     "charge plan Hours Included",
     "charge plan Days Included",
@@ -70,6 +70,12 @@ const CASES: &[&str] = &[
     "manager books",
     "manager sees",
     "manager has lost the right",
+    "display Book",
+    "display CheckIn",
+    "display End",
+    "display Extend",
+    "door admits",
+    "door refuses",
 ];
 
 #[derive(Clone, Default)]

@@ -2,7 +2,10 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use mesto_booking::{Instant, accounts::account::UserStatus, bookings::booking::Booking, query};
+use mesto_booking::{
+    Instant, accounts::account::UserStatus, bookings::booking::Booking,
+    meetings::attendee::Attendee, query,
+};
 use mesto_service::mail::Email;
 
 use super::{
@@ -31,8 +34,9 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
     let sent = std::mem::take(&mut *transport.taken.lock());
     world.log.push(format!("{} emails are sent", sent.len()));
     for sent in sent {
-        let holds =
-            !sent.text.contains("Reason: ") || sent.subject.starts_with("Booking cancelled");
+        let holds = !sent.text.contains("Reason: ")
+            || property(&sent, "METHOD") == Some("CANCEL")
+            || sent.subject.starts_with("Booking cancelled");
         Law::Emails.require(
             holds,
             "an email has the reason of a later cancellation",
@@ -52,12 +56,18 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
             .expect("a booking");
         // Erasing an account erases the addresses of its user and of their guests.
         let user = world.name_of(booking.user).map(|name| world.user(name));
-        if user.is_none_or(|user| user.status == UserStatus::Erased)
-            || describes(world, last, &booking)
-        {
+        let is_requester = to.starts_with("client");
+        if !is_requester && user.is_none_or(|user| user.status == UserStatus::Erased) {
             continue;
         }
-        let is_guest = *to == email("gwen");
+        let is_guest = is_requester || *to == email("gwen");
+        if !is_guest && world.name_of(booking.user).map(email).as_ref() != Some(to) {
+            check_attendee(world, last, &booking)?;
+            continue;
+        }
+        if describes(world, last, &booking) {
+            continue;
+        }
         let shown = world.get("ada", format!("/bookings/{id}")).await?;
         let host_knows = is_guest && booking.is_active() && shown.body["guest"]["emailed"] != true;
         let event = if booking.released_at.is_some() {
@@ -76,6 +86,31 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
     Ok(())
 }
 
+/// An attendee's calendar has the meeting as it is, unless they have left it or the organiser knows that they were not told.
+fn check_attendee(world: &World, last: &Email, booking: &Booking) -> Checked {
+    let attendees = world.app.look(|store| query::attendees(store, booking));
+    let is_recipient = |it: &&Attendee| {
+        it.person
+            .email
+            .as_ref()
+            .is_some_and(|it| it.as_str() == last.to)
+    };
+    // An attendee who is not found has been erased.
+    let holds = attendees.iter().find(is_recipient).is_none_or(|it| {
+        if it.is_invited() {
+            describes(world, last, booking)
+                || it.user.is_none() && (it.missed_change || !it.emailed)
+        } else {
+            property(last, "METHOD") == Some("CANCEL")
+        }
+    });
+    Law::Emails.require(
+        holds,
+        "an attendee's calendar is out of date",
+        (&last.to, &last.subject, booking, &attendees),
+    )
+}
+
 fn describes(world: &World, email: &Email, booking: &Booking) -> bool {
     let is_removal = property(email, "METHOD") == Some("CANCEL");
     if !booking.is_active() {
@@ -89,6 +124,8 @@ fn describes(world: &World, email: &Email, booking: &Booking) -> bool {
         .look(|store| query::desk(store, booking.desk))
         .expect("a desk");
     !is_removal
+        && (booking.hold.is_some()
+            || booking.is_pending() == (property(email, "STATUS") == Some("TENTATIVE")))
         && has_time("DTSTART", booking.interval.starts())
         && has_time("DTEND", booking.interval.ends())
         && email.subject.contains(&format!(": {}, ", desk.label))

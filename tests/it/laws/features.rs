@@ -19,6 +19,7 @@ features! {
     Allowances,
     AlwaysOpen,
     Anonymizing,
+    Approval,
     AssignedDesk,
     BookingWindow,
     Buffer,
@@ -36,6 +37,8 @@ features! {
     OtherTimeZone,
     Plans,
     PrivateSpace,
+    PublicRequests,
+    Questions,
     Reminders,
     RoomRules,
     RunningSlot,
@@ -85,9 +88,13 @@ pub(super) fn rules(on: &BTreeSet<Feature>) -> Value {
         "guests_per_member": amount(Feature::Guests, 2),
         "buffer_minutes": amount(Feature::Buffer, 30),
         "cancel_notice_minutes": amount(Feature::CancelDeadline, CANCEL_NOTICE_MINUTES),
-        "check_in": pick(Feature::CheckIn, check_in, Value::Null),
+        // Nobody is a no-show where nobody checks in.
+        "check_in": (on.contains(&Feature::CheckIn) || on.contains(&Feature::ChargeNoShows)).then_some(check_in),
         "book_running_slot": on.contains(&Feature::RunningSlot),
         "charge_no_shows": on.contains(&Feature::ChargeNoShows),
+        "approval": on.contains(&Feature::Approval),
+        "public_requests": on.contains(&Feature::PublicRequests),
+        "questions": pick(Feature::Questions, json!([{"key": "purpose", "label": "Purpose", "type": "text"}]), json!([])),
     })
 }
 

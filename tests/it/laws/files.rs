@@ -156,9 +156,9 @@ fn bookings(app: &Fixture) -> BTreeSet<String> {
         let space = query::space_by_id_or_slug(store, "spree")
             .expect("the space")
             .id;
-        let exported = all
-            .iter()
-            .filter(|it| it.space == space && it.is_active() && it.hold.is_none());
+        let exported = all.iter().filter(|it| {
+            it.space == space && it.is_active() && it.hold.is_none() && !it.is_pending()
+        });
         let show = |booking: &mesto_booking::bookings::booking::Booking| {
             let user = query::user(store, booking.user)
                 .and_then(|user| user.email)

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::{
     Checked, Law, emails, offers, terms,
-    world::{MEMBERS, World, email, instant, merged},
+    world::{MEMBERS, World, email, instant, merged, span},
 };
 
 /// The plans that members get. The last one is also the default plan.
@@ -74,6 +74,49 @@ pub(super) async fn change_terms(world: &mut World) -> Checked {
     world.may_add_excess = true;
     world.call("operator", request, body).await?;
     check_past_statement(world, before).await
+}
+
+/// Puts a member on a plan with little or nothing, perhaps with a pass, and books for them. Other steps seldom get beyond an allowance.
+pub(super) async fn book_beyond_allowance(world: &mut World) -> Checked {
+    let (who, desk, interval) = (
+        world.pick_member(),
+        world.pick_desk(),
+        world.pick_interval(),
+    );
+    let (user, allowance) = (
+        format!("/admin/users/{}", email(who)),
+        pick_allowance(world, &[]),
+    );
+    let allowance = merged(allowance, json!({"amount": world.rng.below(2)}));
+    world.may_add_excess = true;
+    world
+        .call(
+            "operator",
+            "PATCH /admin/plans/Metered",
+            json!({"allowances": [allowance]}),
+        )
+        .await?;
+    world
+        .call(
+            "operator",
+            format!("PATCH {user}"),
+            json!({"plan": "Metered"}),
+        )
+        .await?;
+    if world.rng.one_in(3) {
+        world
+            .call(
+                "operator",
+                format!("POST {user}/passes"),
+                json!({"unit": "days", "amount": 1}),
+            )
+            .await?;
+    }
+    let body = merged(
+        json!({"desk": desk.id.to_string(), "user": email(who)}),
+        span(interval),
+    );
+    world.call("ada", "POST /bookings", body).await.map(drop)
 }
 
 /// The statement of the month before the current one, once the scenario has such a month.

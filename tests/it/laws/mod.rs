@@ -11,11 +11,13 @@ mod bookings;
 mod changes;
 mod charges;
 mod coverage;
+mod devices;
 mod emails;
 mod features;
 mod files;
 mod front_desk;
 mod managers;
+mod meetings;
 mod memberships;
 mod offers;
 mod rights;
@@ -35,6 +37,8 @@ use self::{
 use crate::rng::Rng;
 
 const QUICK_STEPS: u64 = 6_000;
+/// A run goes on up to this length while it has not reached everything, because each new action changes what the seeds reach.
+const COVERAGE_STEPS: u64 = 20_000;
 const STEPS_PER_SCENARIO: u64 = 100;
 
 #[derive(Debug, Clone, Copy)]
@@ -109,7 +113,11 @@ impl Scenario {
         for (seed, action) in random.chain(LAST_ACTIONS.iter().map(|(_, it)| (0, Some(*it)))) {
             world.begin_step(seed);
             let action = action.unwrap_or_else(|| *world.rng.weighted(ACTIONS));
-            let results = [action(&mut world).await, charges::recount(&mut world)];
+            let results = [
+                action(&mut world).await,
+                charges::recount(&mut world),
+                meetings::check_approvals(&mut world),
+            ];
             for violation in results.into_iter().filter_map(Result::err) {
                 let (kind, calls) = (violation.kind.clone(), world.log.clone());
                 failures.entry(kind).or_insert(Failure { violation, calls });
@@ -169,7 +177,12 @@ async fn the_laws_hold_with_random_features_and_calls() {
     let first = setting("MESTO_LAWS_SEED").unwrap_or(1);
     let steps = setting("MESTO_LAWS_STEPS").unwrap_or(QUICK_STEPS);
     let (coverage, mut found) = (Coverage::default(), BTreeMap::new());
-    for seed in first..first + steps.div_ceil(STEPS_PER_SCENARIO) {
+    for seed in first..first + steps.max(COVERAGE_STEPS).div_ceil(STEPS_PER_SCENARIO) {
+        if (seed - first) * STEPS_PER_SCENARIO >= steps
+            && (steps < QUICK_STEPS || coverage.missing().is_empty())
+        {
+            break;
+        }
         let scenario = Scenario::new(seed);
         for (kind, failure) in scenario.run(&coverage, None).await {
             if let Entry::Vacant(entry) = found.entry(kind) {

@@ -7,7 +7,9 @@ use mesto_booking::{Interval, instant::MINUTE_MS, spaces::layout::Desk};
 use serde_json::{Value, json};
 
 use super::{
-    Checked, Law, changes, uses,
+    Checked, Law, changes,
+    features::Feature,
+    uses,
     world::{VISITOR, World, email, instant, items, merged, span, text},
 };
 use crate::api::fixture::Response;
@@ -110,6 +112,16 @@ pub(super) async fn book_at(world: &mut World, desk: &Desk, interval: Interval) 
     let response = world.call(who, "POST /bookings", body.clone()).await?;
     check_agreement(&dry, &response)?;
     uses::check(world, &dry, &response)?;
+    let must_ask = world.has(Feature::Approval)
+        && desk.space == world.space().id
+        && !world.manages_space(who, desk.space);
+    let holds =
+        !response.status.is_success() || must_ask == (response.body["approval"] == "pending");
+    Law::Rights.require(
+        holds,
+        "a new booking has the wrong approval",
+        &response.text,
+    )?;
     if is_for_guest && desk.owner() == Some(world.user(member).id) {
         let holds = response.body["code"] != "desk_assigned";
         Law::Offers.require(

@@ -11,7 +11,7 @@ use mesto_booking::{
     Instant, Interval,
     accounts::account::User,
     bookings::booking::Booking,
-    ids::{UserId, index_of},
+    ids::{SpaceId, UserId, index_of},
     instant::HOUR_MS,
     query::{self, BookingFilter, MAX_PAGE_ITEMS},
     spaces::layout::{Desk, Space},
@@ -62,6 +62,8 @@ pub(super) struct World {
     pub(super) taken: Taken,
     /// Whether the present step imports or changes terms, which may cause overage that no allowance permits.
     pub(super) may_add_excess: bool,
+    /// The bookings that were pending before the present step.
+    pub(super) pending: Vec<Booking>,
     people: BTreeMap<Name, (UserId, String)>,
     /// The seed of each step, by the first log index that it could write.
     steps: BTreeMap<u64, u64>,
@@ -132,6 +134,7 @@ impl World {
             history: History::default(),
             taken: Taken::new(),
             may_add_excess: false,
+            pending: Vec::new(),
             people: BTreeMap::new(),
             steps: BTreeMap::new(),
         };
@@ -353,9 +356,12 @@ impl World {
     }
 
     pub(super) fn manages(&self, who: &str, booking: &Booking) -> bool {
+        self.manages_space(who, booking.space)
+    }
+
+    pub(super) fn manages_space(&self, who: &str, space: SpaceId) -> bool {
         let user = self.user(who);
-        user.is_admin()
-            || user.role == mesto_booking::accounts::account::Role::FrontDesk(booking.space)
+        user.is_admin() || user.role == mesto_booking::accounts::account::Role::FrontDesk(space)
     }
 }
 

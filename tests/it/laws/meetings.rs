@@ -1,0 +1,252 @@
+//! Approval, attendees, visitors, requests from the public and changes of a series, held to laws 1 and 6.
+
+use mesto_booking::{
+    bookings::booking::Booking, meetings::approval::Approval, query, spaces::layout::DeskKind,
+};
+use serde_json::{Value, json};
+
+use super::{
+    Checked, Law,
+    features::Feature,
+    world::{World, email, items, merged, rfc3339, span, text},
+};
+
+/// An attendee without an account.
+pub(super) const OUTSIDER: &str = "otto";
+
+/// Compares the bookings with those before a step. `decide` accounts for its own approval.
+pub(super) fn check_approvals(world: &mut World) -> Checked {
+    let bookings = world.bookings();
+    let pending = bookings.iter().filter(|it| it.is_pending());
+    let before = std::mem::replace(&mut world.pending, pending.cloned().collect());
+    for it in &world.pending {
+        let waits = it.checked_in_at.is_none() && it.interval.starts() > world.now();
+        Law::Rights.require(waits && it.is_active(), "a pending booking is used", it)?;
+    }
+    for old in before {
+        let new = bookings
+            .iter()
+            .find(|it| it.id == old.id)
+            .expect("it stays");
+        // A move may end at a desk that needs no approval.
+        let has_left = new.approval.0.is_none() && !needs_approval(world, new);
+        let holds = new.is_pending() || !new.is_active() || has_left;
+        Law::Rights.require(holds, "a request is approved by nobody", new)?;
+    }
+    Ok(())
+}
+
+pub(super) fn needs_approval(world: &World, booking: &Booking) -> bool {
+    world.has(Feature::Approval) && booking.space == world.space().id
+}
+
+pub(super) async fn decide(world: &mut World) -> Checked {
+    let (member, staff) = (world.pick_member(), world.pick_staff());
+    let who = *world.rng.pick(&[member, staff, staff, staff]);
+    let verb = *world
+        .rng
+        .pick(&["approve", "approve", "approve", "decline"]);
+    let Some(booking) = world.pick_booking(Booking::is_pending) else {
+        return Ok(());
+    };
+    let request = format!("POST /bookings/{}/{verb}", booking.id);
+    let response = world.call(who, request, Value::Null).await?;
+    if !response.status.is_success() {
+        return Ok(());
+    }
+    world.pending.retain(|it| it.id != booking.id);
+    Law::Rights.require(
+        world.manages(who, &booking),
+        "a member decides a request",
+        who,
+    )
+}
+
+/// Replaces the attendees of a room. Then one of them may decline or arrive.
+pub(super) async fn invite(world: &mut World) -> Checked {
+    let now = world.now();
+    let is_meeting =
+        |it: &Booking| it.kind() == DeskKind::Room && it.is_active() && it.interval.ends() > now;
+    let picked = world.pick_booking(is_meeting);
+    let Some((who, booking)) = picked.and_then(|it| Some((world.name_of(it.user)?, it))) else {
+        return Ok(());
+    };
+    let (member, path) = (world.pick_member(), format!("/bookings/{}", booking.id));
+    let names = Vec::from_iter(
+        [member, OUTSIDER]
+            .into_iter()
+            .filter(|_| world.rng.chance(0.7)),
+    );
+    let people = names.iter().map(|it| json!({"email": email(it)}));
+    let mut body = json!({"attendees": Value::from_iter(people)});
+    if world.has(Feature::Questions) {
+        body["answers"] = json!({"purpose": "Interview"});
+    }
+    let changed = world.call(who, format!("PATCH {path}"), body).await?;
+    let holds = changed.status.is_success() || !names.is_empty() || !world.user(who).is_active();
+    Law::GivingBack.require(holds, "removing attendees is refused", &changed.text)?;
+
+    let seen = world.get(member, "/bookings?attending=true").await?;
+    let holds = !seen.text.contains("Interview") && !seen.text.contains(&email(OUTSIDER));
+    Law::Rights.require(
+        holds,
+        "an attendee reads the organiser's details",
+        &seen.text,
+    )?;
+    let is_listed = items(&seen.body["items"])
+        .iter()
+        .any(|it| it["id"] == booking.id.to_string());
+    let holds = !is_listed || names.contains(&member) || !changed.status.is_success();
+    Law::Rights.require(holds, "a removed attendee sees the meeting", &seen.text)?;
+    if is_listed && world.rng.one_in(3) {
+        let declined = world
+            .call(member, format!("DELETE {path}/attendance"), Value::Null)
+            .await?;
+        Law::GivingBack.require(
+            declined.status.is_success(),
+            "declining an invitation is refused",
+            declined.text,
+        )?;
+    } else if world.rng.one_in(3) {
+        world
+            .call(
+                "fred",
+                format!("POST {path}/attendees/0/check-in"),
+                Value::Null,
+            )
+            .await?;
+    }
+    Ok(())
+}
+
+/// A visitor is known only to the host and to staff.
+pub(super) async fn expect_visitor(world: &mut World) -> Checked {
+    let (host, other) = (world.pick_member(), world.pick_member());
+    let body = json!({"name": "Vic", "expected_at": rfc3339(world.pick_interval().starts())});
+    let made = world
+        .call(host, "POST /spaces/spree/visitors", body)
+        .await?;
+    let Some(id) = made.body["id"].as_str() else {
+        return Ok(());
+    };
+    world
+        .call("fred", format!("POST /visitors/{id}/check-in"), Value::Null)
+        .await?;
+    let is_seen = world
+        .get(other, "/spaces/spree/visitors")
+        .await?
+        .text
+        .contains(id);
+    let removed = world
+        .call(other, format!("DELETE /visitors/{id}"), Value::Null)
+        .await?;
+    let is_removed = removed.status.is_success();
+    Law::GivingBack.require(
+        is_removed || other != host,
+        "a host cannot remove a visitor",
+        &removed.text,
+    )?;
+    let has_right = other == host || world.manages_space(other, world.space().id);
+    Law::Rights.require(
+        has_right || !(is_seen || is_removed),
+        "a member reaches another's visitor",
+        other,
+    )
+}
+
+/// A request that is accepted holds nothing, can be confirmed at once, and can be withdrawn while it is pending.
+pub(super) async fn ask_as_outsider(world: &mut World) -> Checked {
+    let (desk, interval, before) = (world.pick_desk(), world.pick_interval(), world.bookings());
+    let address = email(&format!("client{}", world.rng.next()));
+    let body = json!({"desk": desk.id.to_string(), "name": "Client", "email": address});
+    let asked = world
+        .call(
+            "",
+            "POST /spaces/spree/requests",
+            merged(body, span(interval)),
+        )
+        .await?;
+    Law::Rights.require(
+        world.bookings() == before,
+        "an unconfirmed request holds a room",
+        &asked.text,
+    )?;
+    let mut emails = std::iter::from_fn(|| world.app.take_email());
+    let Some((_, token)) = asked
+        .status
+        .is_success()
+        .then(|| emails.find(|it| it.0 == address))
+        .flatten()
+    else {
+        return Ok(());
+    };
+    let is_open = world.has(Feature::PublicRequests) && desk.kind() == DeskKind::Room;
+    Law::Rights.require(
+        is_open,
+        "the public asks for a place that is not open to it",
+        desk,
+    )?;
+    let made = world
+        .call("", "POST /requests/confirm", json!({"token": token}))
+        .await?;
+    Law::Offers.require(
+        made.body["approval"] == "pending",
+        "an accepted request is not confirmed",
+        made.text,
+    )?;
+    if world.rng.one_in(3) {
+        let gone = world
+            .call("", "POST /requests/withdraw", json!({"token": token}))
+            .await?;
+        Law::GivingBack.require(
+            gone.body["status"] == "cancelled",
+            "withdrawing a request is refused",
+            gone.text,
+        )?;
+    }
+    Ok(())
+}
+
+/// All upcoming dates of a series change, or none.
+pub(super) async fn change_series(world: &mut World) -> Checked {
+    let (now, desk, hour) = (world.now(), world.pick_desk().id, world.rng.between(9, 15));
+    let is_upcoming = |it: &Booking| it.is_active() && it.interval.starts() > now;
+    let picked = world.pick_booking(|it| it.series.is_some() && is_upcoming(it));
+    let Some((who, series)) = picked.and_then(|it| world.name_of(it.user).zip(it.series)) else {
+        return Ok(());
+    };
+    let start = world.rng.chance(0.5).then(|| format!("{hour:02}:00"));
+    let body = json!({"desk": desk.to_string(), "start_time": start});
+    let before = world.bookings();
+    let response = world
+        .call(who, format!("PATCH /bookings/series/{series}"), body)
+        .await?;
+    if !response.status.is_success() {
+        let kind = format!("a series changes despite {}", text(&response.body["code"]));
+        return Law::GivingBack.require(world.bookings() == before, kind, response.text);
+    }
+    for old in before.iter().filter(|it| it.series == Some(series)) {
+        let new = world
+            .app
+            .look(|store| query::booking(store, old.id))
+            .expect("it stays");
+        let holds = if is_upcoming(old) {
+            new.is_active() && (new.desk, new.series) == (desk, old.series)
+        } else {
+            new == *old
+        };
+        Law::GivingBack.require(holds, "the wrong dates of a series change", (old, &new))?;
+        check_change(world, who, old, &new)?;
+    }
+    Ok(())
+}
+
+/// A member's change needs a new approval exactly if it adds something.
+pub(super) fn check_change(world: &World, who: &str, old: &Booking, new: &Booking) -> Checked {
+    if new.desk == old.desk && old.interval.covers(new.interval) {
+        let holds = old.approval.0.map(Approval::name) == new.approval.0.map(Approval::name);
+        return Law::GivingBack.require(holds, "giving back changes the approval", new);
+    }
+    let holds = new.is_pending() || !needs_approval(world, new) || world.manages(who, new);
+    Law::Rights.require(holds, "a change avoids approval", new)
+}
