@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use super::fixture::{Fixture, OPERATOR, Response, at, nevsky, other, post, put};
 
 /// Everyone there is, in the order of the columns below.
-const EVERYONE: [&str; 9] = [
+const EVERYONE: [&str; 12] = [
     "anonymous",
     "member",
     "desk here",
@@ -25,10 +25,14 @@ const EVERYONE: [&str; 9] = [
     "read token",
     "book token",
     "admin token",
+    "requester",
+    "display",
+    "door",
 ];
 
 /// The callers that each route admits: one character per caller, in the order of [`EVERYONE`], with `-` for a refused
-/// caller. The tokens belong to an administrator, so only their scopes restrict them.
+/// caller. The tokens belong to an administrator, so only their scopes restrict them. The last three have the token of a request's
+/// link or of a device; a row that leaves them out treats them as anonymous. `meetings/attendees.rs` has the rights of attendees.
 const TABLE: &[(&str, &str, &str)] = &[
     // Registering, signing in and out.
     ("POST", "/api/v1/users", "xxxxxxxxx"),
@@ -77,14 +81,14 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("DELETE", "/api/v1/me/totp", "-xxxx----"),
     ("POST", "/api/v1/me/totp/confirm", "-xxxx----"),
     // Spaces.
-    ("GET", "/api/v1/spaces", "xxxxxxxxx"),
-    ("GET", "/api/v1/spaces/{space}", "xxxxxxxxx"),
-    ("GET", "/api/v1/spaces/{space}/availability", "xxxxxxxxx"),
-    ("GET", "/api/v1/spaces/{space}/events", "xxxxxxxxx"),
+    ("GET", "/api/v1/spaces", "xxxxxxxxx---"),
+    ("GET", "/api/v1/spaces/{space}", "xxxxxxxxx---"),
+    ("GET", "/api/v1/spaces/{space}/availability", "xxxxxxxxx---"),
+    ("GET", "/api/v1/spaces/{space}/events", "xxxxxxxxx---"),
     (
         "GET",
         "/api/v1/spaces/{space}/halls/{hall}/image",
-        "xxxxxxxxx",
+        "xxxxxxxxx---",
     ),
     ("GET", "/api/v1/branding/logo", "xxxxxxxxx"),
     ("GET", "/api/v1/spaces/{space}/people", "-xxxx-x--"),
@@ -114,6 +118,28 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("GET", "/api/v1/bookings/series/{id}", "-xxxx-x--"),
     ("PATCH", "/api/v1/bookings/series/{id}", "-xxxx--x-"),
     ("POST", "/api/v1/bookings/series/{id}/cancel", "-xxxx--x-"),
+    // Meetings.
+    ("POST", "/api/v1/bookings/{id}/approve", "--xxxx-x-"),
+    ("POST", "/api/v1/bookings/{id}/decline", "--xxxx-x-"),
+    ("DELETE", "/api/v1/bookings/{id}/attendance", "-xxxx--x-"),
+    (
+        "POST",
+        "/api/v1/bookings/{id}/attendees/{number}/check-in",
+        "--xxxx-x-",
+    ),
+    ("POST", "/api/v1/spaces/{space}/visitors", "-xxxx--x-"),
+    ("GET", "/api/v1/spaces/{space}/visitors", "-xxxx-x--"),
+    ("POST", "/api/v1/visitors/{id}/check-in", "-xxxx--x-"),
+    ("DELETE", "/api/v1/visitors/{id}", "-xxxx--x-"),
+    ("POST", "/api/v1/spaces/{space}/requests", "xxxxxxxxx"),
+    ("POST", "/api/v1/requests/confirm", "xxxxxxxxx"),
+    ("POST", "/api/v1/requests/withdraw", "xxxxxxxxx"),
+    ("POST", "/api/v1/spaces/{space}/entries", "-----------x"),
+    ("GET", "/api/v1/admin/devices", "----xx--x"),
+    ("POST", "/api/v1/admin/devices", "----xx--x"),
+    ("PATCH", "/api/v1/admin/devices/{id}", "----xx--x"),
+    ("DELETE", "/api/v1/admin/devices/{id}", "----xx--x"),
+    ("POST", "/api/v1/admin/devices/{id}/pairing", "----xx--x"),
     // Administrators, and the front desk of the space.
     ("GET", "/api/v1/admin/desks/{id}/check-in-code", "----xx--x"),
     ("GET", "/api/v1/admin/desks/{id}/qr", "----xx--x"),
@@ -332,10 +358,14 @@ fn every_operation_has_a_name_of_its_own() {
 async fn every_route_admits_exactly_the_roles_and_scopes_of_its_row() {
     let mut wrong = Vec::new();
     for (method, path, row) in TABLE {
-        assert_eq!(row.len(), EVERYONE.len(), "{method} {path}");
+        assert!([9, EVERYONE.len()].contains(&row.len()), "{method} {path}");
+        let row = (*row).to_owned() + &row[..1].repeat(3);
         // Some calls end the session that they are made with, or shut the caller out.
         let users = Users::new().await;
-        for (who, expected) in EVERYONE.iter().zip(row.chars()) {
+        // The last three go first, because an administrator's call may remove the space of their devices.
+        let mut callers = Vec::from_iter(EVERYONE.iter().zip(row.chars()));
+        callers.rotate_right(3);
+        for (who, expected) in callers {
             let token = users.token(who).await;
             let response = users.call(method, path, token.as_deref()).await;
             let code = response.body["code"].as_str().unwrap_or("");
@@ -390,6 +420,15 @@ impl Users {
             "desk here" => self.app.front_desk(&email, "nevsky").await,
             "desk elsewhere" => self.app.front_desk(&email, "moika").await,
             "admin" => self.app.admin(&email).await,
+            "requester" => self.request_token(&email).await,
+            "display" | "door" => {
+                let device = json!({"name": who, "kind": who, "space": "nevsky"});
+                let made = self
+                    .app
+                    .succeeds(post("/api/v1/admin/devices").token(OPERATOR).json(&device))
+                    .await;
+                made["token"].as_str().expect("a token").to_owned()
+            }
             _ => {
                 let scope = who.strip_suffix(" token").expect("a token");
                 let session = self.app.admin(&email).await;
@@ -403,6 +442,26 @@ impl Users {
         })
     }
 
+    async fn request_token(&self, email: &str) -> String {
+        let mut space = nevsky();
+        (space["slug"], space["rules"]) = ("rooms".into(), json!({"public_requests": true}));
+        space["halls"][0]["desks"][0]["kind"] = "room".into();
+        let space = self
+            .app
+            .succeeds(
+                put("/api/v1/admin/spaces/rooms")
+                    .token(OPERATOR)
+                    .json(&space),
+            )
+            .await;
+        let wish = json!({"desk": space["halls"][0]["desks"][0]["id"], "starts_at": at("12:00"), "name": "Guest", "email": email});
+        self.app
+            .succeeds(post("/api/v1/spaces/rooms/requests").json(&wish))
+            .await;
+        let mut emails = std::iter::from_fn(|| self.app.take_email());
+        emails.find(|(to, _)| to == email).expect("a link").1
+    }
+
     async fn call(&self, method: &str, path: &str, token: Option<&str>) -> Response {
         let kind = [
             ("/blocks/", "blk"),
@@ -411,6 +470,8 @@ impl Users {
             ("/invites/", "inv"),
             ("/invitations/", "tin"),
             ("/desks/", "dsk"),
+            ("/devices/", "dev"),
+            ("/visitors/", "vis"),
             ("/groups/", "grp"),
             ("/series/", "srs"),
             ("/webhooks/", "whk"),
@@ -425,6 +486,7 @@ impl Users {
             .replace("{plan}", "Flex")
             .replace("{team}", "Acme")
             .replace("{pass}", "pas_0000000000000")
+            .replace("{number}", "0")
             .replace("{list}", "members")
             .replace("{desk}", "dsk_0000000000000")
             .replace("{user}", "usr_0000000000000")
@@ -463,7 +525,9 @@ fn body(path: &str) -> Option<Value> {
         "/api/v1/admin/spaces/{slug}/blocks" => {
             Some(json!({"desks": desks, "starts_at": from, "ends_at": to}))
         }
-        "/api/v1/me/team/invitations" => Some(json!({"email": "new@example.com"})),
+        "/api/v1/me/team/invitations" | "/api/v1/spaces/{space}/entries" => {
+            Some(json!({"email": "new@example.com"}))
+        }
         "/api/v1/admin/users/{user}/passes" => Some(json!({"unit": "days", "amount": 1})),
         "/api/v1/admin/bookings/cancel" => {
             Some(json!({"space": "nevsky", "starts_at": from, "ends_at": to}))

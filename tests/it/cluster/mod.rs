@@ -3,7 +3,6 @@
 //! Each test has its own folder, its own free ports and its own nodes, which end with the test, whatever its outcome.
 
 mod admin;
-mod allowances;
 mod archive;
 mod bookings;
 mod commands;
@@ -15,15 +14,14 @@ mod health;
 mod https;
 mod joining;
 mod machine;
-mod memberships;
 mod monitoring;
 pub(crate) mod processes;
+mod races;
 mod read_only;
 mod recovery;
 mod reload;
 mod restore;
 mod rotation;
-mod running_bookings;
 mod secrets;
 mod settings;
 mod systemd;

@@ -54,6 +54,8 @@ const PAGES: &[&str] = &[
     "/admin/identity-providers",
     "/admin/spaces/nevsky/assignments",
     "/admin/webhooks",
+    "/admin/requests",
+    "/admin/devices",
 ];
 
 /// Everything that a form or a module sends.
@@ -108,6 +110,15 @@ const ACTIONS: &[&str] = &[
     "/admin/letters/ltr_0000000002000/retry",
     "/admin/mail",
     "/admin/mail/test",
+    "/admin/requests",
+    "/admin/bookings/bkg_0000000002000/approve",
+    "/admin/bookings/bkg_0000000002000/decline",
+    "/admin/bookings/bkg_0000000002000/attendees/0/arrival",
+    "/admin/visitors/vis_0000000002000/arrival",
+    "/admin/devices",
+    "/admin/devices/dev_0000000002000/pairing",
+    "/admin/devices/dev_0000000002000/titles",
+    "/admin/devices/dev_0000000002000/delete",
     "/admin/webhooks",
     "/admin/webhooks/whk_0000000002000",
     "/admin/webhooks/whk_0000000002000/rotate",

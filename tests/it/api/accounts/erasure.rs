@@ -6,7 +6,7 @@ use serde_json::json;
 use crate::api::fixture::{Fixture, OPERATOR, delete, get, patch};
 
 /// A backup holds exactly the pairs of the state.
-fn holds(app: &Fixture, text: &str) -> bool {
+pub(crate) fn holds(app: &Fixture, text: &str) -> bool {
     let has = |bytes: &[u8]| bytes.windows(text.len()).any(|it| it == text.as_bytes());
     let pairs = app.look(|store| store.scan(&[], &[0xff], Order::Ascending, usize::MAX));
     pairs.iter().any(|(key, value)| has(key) || has(value))

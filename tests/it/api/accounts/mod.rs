@@ -5,7 +5,7 @@ mod addresses;
 pub(crate) mod credentials;
 mod directory;
 mod email_links;
-mod erasure;
+pub(crate) mod erasure;
 mod former_admins;
 mod one_time_secrets;
 mod settings;

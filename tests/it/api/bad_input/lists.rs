@@ -9,6 +9,9 @@ async fn no_call_takes_a_list_for_its_object() {
     let setup = Setup::new().await;
     let token = setup.app.admin("admin@example.com").await;
     let document = setup.app.send(get("/api/v1/openapi.json")).await.body;
+    let door = json!({"name": "Door", "kind": "door", "space": "nevsky"});
+    let door = post("/api/v1/admin/devices").token(OPERATOR).json(&door);
+    let door = setup.app.succeeds(door).await;
     let before = setup.app.state();
     let mut with_bodies = 0;
     for (path, item) in document["paths"].as_object().expect("paths") {
@@ -23,6 +26,11 @@ async fn no_call_takes_a_list_for_its_object() {
                 || path.ends_with("/test-email")
                 || path.contains("/cluster/config")
                 || path.contains("/rotate/");
+            let token = match path.as_str() {
+                "/api/v1/spaces/{space}/entries" => door["token"].as_str().expect("a token"),
+                _ if is_operators => OPERATOR,
+                _ => &token,
+            };
             with_bodies += usize::from(operation["requestBody"].is_object());
             for body in [
                 json!([]),
@@ -30,9 +38,7 @@ async fn no_call_takes_a_list_for_its_object() {
                 json!([null, null]),
                 json!([[], {}, "a", 1]),
             ] {
-                let call = other(&method.to_uppercase(), path)
-                    .token(if is_operators { OPERATOR } else { &token })
-                    .json(&body);
+                let call = other(&method.to_uppercase(), path).token(token).json(&body);
                 let response = setup.app.send(call).await;
                 let errors = &response.body["errors"];
                 assert_eq!(

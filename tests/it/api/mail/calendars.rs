@@ -33,7 +33,10 @@ fn field(event: &Component<'_>, name: &str) -> String {
 }
 
 /// The calendar of a program that gets these emails. If `in_order`, a cancellation must find its event.
-fn replay<'a>(emails: impl Iterator<Item = &'a Email>, in_order: bool) -> BTreeSet<Entry> {
+pub(crate) fn replay<'a>(
+    emails: impl Iterator<Item = &'a Email>,
+    in_order: bool,
+) -> BTreeSet<Entry> {
     let mut events = BTreeMap::<String, (u32, Option<Entry>)>::new();
     for (text, method) in emails.filter_map(|email| email.calendar.as_ref()) {
         let text = unfold(text);

@@ -1,7 +1,7 @@
 //! Booking emails: what is sent, and the outbox across changes of leader.
 
 mod branding;
-mod calendars;
+pub(crate) mod calendars;
 mod contents;
 mod guests;
 mod invitations;
@@ -130,7 +130,7 @@ async fn outbox(app: &Fixture) -> Value {
 }
 
 /// Waits until the mail has been processed, and the outbox has `waiting` waiting and `dead` failed emails.
-async fn settled(app: &Fixture, waiting: u64, dead: u64) -> Value {
+pub(crate) async fn settled(app: &Fixture, waiting: u64, dead: u64) -> Value {
     for _ in 0..1_000 {
         let state = outbox(app).await;
         if (&state["waiting"], &state["dead"]) == (&json!(waiting), &json!(dead)) {

@@ -1,18 +1,106 @@
 //! Tests of rooms and meetings.
 
+mod approval;
+mod attendees;
+mod devices;
+mod public_requests;
 mod series;
 
-use serde_json::Value;
+use std::{sync::Arc, time::Duration};
+
+use mesto_booking::query;
+use mesto_service::mail::Email;
+use serde_json::{Value, json};
 
 use super::{
-    club::Club,
-    fixture::{Call, Response},
+    club::{Club, email, local, succeeded},
+    fixture::{Call, OPERATOR, Response, delete, post, put},
+    mail::{Leader, MockTransport},
 };
 
 impl Club {
     /// Sends a call as the member with this name.
     pub(crate) async fn call(&self, name: &str, call: Call) -> Response {
         self.app.send(call.token(&self.token(name).await)).await
+    }
+
+    pub(crate) async fn rules(&self, mut rules: Value) {
+        rules["days_ahead"] = 366.into();
+        self.change("spaces/berlin", json!({"rules": rules})).await;
+    }
+
+    /// Books the room on a date from one hour to another, with more fields.
+    async fn try_meeting(
+        &self,
+        name: &str,
+        (date, from, to): (&str, i64, i64),
+        mut body: Value,
+    ) -> Response {
+        (body["desk"], body["starts_at"], body["ends_at"]) = (
+            self.room.clone().into(),
+            local(date, from).into(),
+            local(date, to).into(),
+        );
+        self.call(name, post("/api/v1/bookings").json(&body)).await
+    }
+
+    pub(crate) async fn meeting(&self, name: &str, when: (&str, i64, i64), body: Value) -> Value {
+        succeeded(self.try_meeting(name, when, body).await)
+    }
+
+    async fn set_capacity(&self, capacity: u16) {
+        let mut space = self.read("spaces/berlin/export").await;
+        let desks = space["halls"][0]["desks"].as_array_mut().expect("desks");
+        desks
+            .iter_mut()
+            .find(|it| it["label"] == "R")
+            .expect("the room")["capacity"] = capacity.into();
+        self.app
+            .succeeds(
+                put("/api/v1/admin/spaces/berlin")
+                    .token(OPERATOR)
+                    .json(&space),
+            )
+            .await;
+    }
+
+    async fn verify(&self, name: &str) {
+        succeeded(self.call(name, post("/api/v1/me/email/verification")).await);
+        let (_, token) = self.app.take_email().expect("a link");
+        self.app
+            .succeeds(post("/api/v1/email-verifications/confirm").json(&json!({"token": token})))
+            .await;
+    }
+
+    /// Sends the emails that are due, and returns them.
+    async fn emails(&self) -> Vec<Email> {
+        let transport = Arc::new(MockTransport::default());
+        let leader = Leader::begin(&self.app, Arc::clone(&transport) as _);
+        tokio::time::pause();
+        tokio::time::sleep(Duration::from_secs(5)).await;
+        leader.end().await;
+        tokio::time::resume();
+        transport.taken.lock().clone()
+    }
+
+    async fn fire_all_timers(&self) {
+        let next_due = || self.app.look(|store| query::head(store).next_due);
+        while next_due().is_some_and(|it| it.as_ms() <= self.app.service.now_ms()) {
+            self.app.service.fire_due_timers().await;
+        }
+    }
+
+    async fn erase(&self, name: &str) {
+        self.app
+            .succeeds(delete(&format!("/api/v1/admin/users/{}", email(name))).token(OPERATOR))
+            .await;
+        self.app.clock.advance_ms(60_000);
+        self.fire_all_timers().await;
+    }
+
+    /// Whether this text is anywhere in the state.
+    fn stores(&self, text: &str) -> bool {
+        super::accounts::erasure::holds(&self.app, text)
     }
 }
 

@@ -400,7 +400,10 @@ async fn a_manager_neither_sees_nor_refunds_a_members_pass() {
         let call = post("/api/v1/bookings/check")
             .token(&club.token(name).await)
             .json(&question);
-        assert_eq!(club.app.succeeds(call).await["uses"][0]["allowance"]["source"], source);
+        assert_eq!(
+            club.app.succeeds(call).await["uses"][0]["allowance"]["source"],
+            source
+        );
     }
     club.book("boris", &club.room, "03-09", (9, 13)).await;
     club.set("boris", json!({"team": null})).await;

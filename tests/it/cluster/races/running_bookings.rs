@@ -12,7 +12,7 @@ const ROUNDS: usize = 9;
 
 /// Gives the space slots of a day, in a time zone where it is about noon, so that no slot ends during the test. Returns the
 /// midnights from today's on.
-async fn slots_of_a_day(cluster: &Cluster) -> [String; 3] {
+pub(super) async fn slots_of_a_day(cluster: &Cluster) -> [String; 3] {
     let now = Timestamp::now();
     let zone = format!("Etc/GMT{:+}", now.to_zoned(TimeZone::UTC).hour() - 12);
     let rules = json!({"book_running_slot": true});

@@ -1,0 +1,284 @@
+//! Races about meetings through all nodes of a real cluster: each has one winner.
+
+use std::{collections::BTreeSet, fs, time::Duration};
+
+use jiff::{Timestamp, ToSpan};
+use mesto_testing::folders;
+use reqwest::Method;
+use serde_json::{Value, json};
+
+use super::{
+    memberships::change,
+    processes::{Cluster, OPERATOR},
+    running_bookings::slots_of_a_day,
+};
+
+/// Starts a cluster with rooms under these rules, and returns their ids.
+async fn with_rooms(count: usize, rules: Value) -> (Cluster, Vec<String>) {
+    let cluster = Cluster::start("").await;
+    let rooms = cluster.try_space("house", count).await.expect("a space");
+    let mut space = cluster
+        .get(1, "/admin/spaces/house/export", OPERATOR)
+        .await
+        .body;
+    space["rules"] = rules;
+    for number in 0..count {
+        space["halls"][0]["desks"][number]["kind"] = "room".into();
+    }
+    let put = cluster
+        .call(
+            1,
+            Method::PUT,
+            "/admin/spaces/house",
+            Some(OPERATOR),
+            None,
+            Some(&space),
+        )
+        .await;
+    assert_eq!(put.expect("a response").status, 200);
+    (cluster, rooms)
+}
+
+fn path(booking: &Value, suffix: &str) -> String {
+    format!(
+        "/bookings/{}{suffix}",
+        booking["id"].as_str().expect("an id")
+    )
+}
+
+/// The tokens in the emails that the nodes have written to files.
+fn emailed_tokens(cluster: &Cluster) -> BTreeSet<String> {
+    let folders = cluster
+        .ids()
+        .into_iter()
+        .map(|id| cluster.data(id).join("mail"))
+        .filter(|it| it.is_dir());
+    let token = |file| {
+        let text = fs::read_to_string(file)
+            .ok()?
+            .replace("=\r\n", "")
+            .replace("=3D", "=");
+        Some(
+            text.split_once("token=")?
+                .1
+                .split_once(char::is_whitespace)?
+                .0
+                .to_owned(),
+        )
+    };
+    folders
+        .flat_map(|it| folders::files(&it))
+        .filter_map(token)
+        .collect()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn requests_and_decisions_have_one_winner() {
+    let (cluster, rooms) = with_rooms(1, json!({"approval": true, "public_requests": true})).await;
+    let (anna, nodes, nothing) = (cluster.person("anna").await.token, cluster.ids(), json!({}));
+    let cells = cluster.cells("house", 2, &anna).await;
+    let mut used = BTreeSet::new();
+    for round in 0..9 {
+        let (one, other) = (nodes[round % 3], nodes[round / 3]);
+        let mut wish = json!({"desk": rooms[0], "starts_at": cells[round].starts_at});
+        let request = cluster.post(1, "/bookings", &anna, &wish).await.body;
+        let (approve, withdraw) = (path(&request, "/approve"), path(&request, "/cancel"));
+        let (approved, withdrawn) = tokio::join!(
+            cluster.post(one, &approve, OPERATOR, &nothing),
+            cluster.post(other, &withdraw, &anna, &nothing)
+        );
+        // An approved booking can be cancelled too; a withdrawn one is never approved.
+        let expected = if approved.status == 200 {
+            json!("approved")
+        } else {
+            Value::Null
+        };
+        assert!(
+            approved.status == 200 || approved.code() == "not_pending",
+            "{approved:?}"
+        );
+        assert_eq!(
+            (&withdrawn.body["status"], &withdrawn.body["approval"]),
+            (&json!("cancelled"), &expected)
+        );
+
+        for (node, name) in [(one, "first"), (other, "second")] {
+            (wish["name"], wish["email"]) =
+                (name.into(), format!("{name}{round}@example.org").into());
+            let asked = cluster
+                .call(
+                    node,
+                    Method::POST,
+                    "/spaces/house/requests",
+                    None,
+                    None,
+                    Some(&wish),
+                )
+                .await;
+            assert_eq!(asked.expect("a response").status, 202);
+        }
+        cluster
+            .until("both links are sent", || async {
+                emailed_tokens(&cluster).len() == used.len() + 2
+            })
+            .await;
+        let links = Vec::from_iter(emailed_tokens(&cluster).difference(&used).cloned());
+        let confirm = async |node, token: &str| {
+            let link = json!({"token": token});
+            cluster
+                .call(
+                    node,
+                    Method::POST,
+                    "/requests/confirm",
+                    None,
+                    None,
+                    Some(&link),
+                )
+                .await
+                .expect("a response")
+        };
+        let (a, b) = tokio::join!(confirm(other, &links[0]), confirm(one, &links[1]));
+        let (won, lost) = if a.status == 201 { (a, b) } else { (b, a) };
+        assert!(
+            won.status == 201 && lost.code() == "slot_taken",
+            "{won:?} {lost:?}"
+        );
+        used.extend(links);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_display_and_a_member_cannot_both_have_the_room() {
+    let (cluster, rooms) = with_rooms(9, json!({})).await;
+    let [today, ..] = slots_of_a_day(&cluster).await;
+    let (people, nodes) = (cluster.people("anna", 9).await, cluster.ids());
+    let display = json!({"name": "Tablet", "kind": "display", "space": "house", "desks": rooms});
+    let display = cluster
+        .post(1, "/admin/devices", OPERATOR, &display)
+        .await
+        .body;
+    let client = reqwest::Client::builder()
+        .no_proxy()
+        .redirect(reqwest::redirect::Policy::none())
+        .build()
+        .expect("a client");
+    let mut cookies = format!(
+        "mesto_display={}",
+        display["token"].as_str().expect("a token")
+    );
+    for (round, room) in rooms.iter().enumerate() {
+        let (base, other) = (cluster.url(nodes[round % 3], ""), nodes[round / 3]);
+        let page = client
+            .get(format!("{base}/display"))
+            .header("cookie", &cookies)
+            .send()
+            .await
+            .expect("a page");
+        for cookie in page
+            .headers()
+            .get_all("set-cookie")
+            .iter()
+            .filter(|_| round == 0)
+        {
+            cookies = format!(
+                "{cookies}; {}",
+                cookie
+                    .to_str()
+                    .expect("text")
+                    .split(';')
+                    .next()
+                    .expect("a cookie")
+            );
+        }
+        let forms =
+            crate::pages::browser::forms_in(&page.text().await.expect("text"), "/display/press");
+        let form = forms
+            .iter()
+            .find(|it| it.value("id") == room)
+            .expect("a button that books");
+        let press = client
+            .post(format!("{base}/display/press"))
+            .header("cookie", &cookies)
+            .header("origin", &base);
+        let press = press
+            .header("content-type", "application/x-www-form-urlencoded")
+            .body(form.body());
+        let wish = json!({"desk": room, "starts_at": today});
+        let (pressed, booked) = tokio::join!(
+            press.send(),
+            cluster.post(other, "/bookings", &people[round].token, &wish)
+        );
+        assert_eq!(pressed.expect("a response").status(), 303);
+        let active = cluster
+            .get(3, &format!("/admin/bookings?desk={room}"), OPERATOR)
+            .await
+            .body;
+        let [winner] = &active["items"].as_array().expect("items")[..] else {
+            panic!("{active}")
+        };
+        assert_eq!(
+            winner["guest"]["name"] == "Tablet",
+            booked.code() == "slot_taken",
+            "{winner} {booked:?}"
+        );
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn approving_and_expiry_have_one_winner() {
+    let cluster = Cluster::start("").await;
+    let rooms = cluster.try_space("many", 12).await.expect("a space");
+    let anna = cluster.people("anna", rooms.len()).await;
+    // The space opens at the next whole minute, in a time zone where that is about noon.
+    let start =
+        Timestamp::from_second((Timestamp::now().as_second() + 10) / 60 * 60 + 60).expect("a time");
+    let utc = start.to_zoned(jiff::tz::TimeZone::UTC);
+    let hours = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map(|day| {
+        (
+            day.to_owned(),
+            json!([[
+                format!("12:{:02}", utc.minute()),
+                format!("14:{:02}", utc.minute())
+            ]]),
+        )
+    });
+    let space = json!({"time_zone": format!("Etc/GMT{:+}", utc.hour() - 12), "opening_hours": serde_json::Map::from_iter(hours), "rules": {"approval": true}});
+    change(&cluster, "/admin/spaces/many", &space).await;
+    let race = async |number: usize| {
+        let wish = json!({"desk": rooms[number], "starts_at": start.to_string()});
+        let request = cluster
+            .post(1, "/bookings", &anna[number].token, &wish)
+            .await
+            .body;
+        let at = start + (i64::try_from(number).expect("small") * 10 - 80).milliseconds();
+        tokio::time::sleep(
+            Duration::try_from(Timestamp::now().duration_until(at)).unwrap_or_default(),
+        )
+        .await;
+        let approved = cluster
+            .post(
+                cluster.ids()[number % 3],
+                &path(&request, "/approve"),
+                OPERATOR,
+                &json!({}),
+            )
+            .await;
+        let shown = async || {
+            cluster
+                .get(2, &path(&request, ""), &anna[number].token)
+                .await
+                .body
+        };
+        cluster
+            .until("it is decided", || async {
+                shown().await["approval"] != "pending"
+            })
+            .await;
+        assert_eq!(
+            shown().await["status"] == "active",
+            approved.status == 200,
+            "{approved:?}"
+        );
+    };
+    futures_util::future::join_all((0..rooms.len()).map(race)).await;
+}

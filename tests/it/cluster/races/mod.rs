@@ -1,0 +1,8 @@
+//! Races between features through all nodes of a real cluster: each has one winner.
+
+mod allowances;
+mod meetings;
+mod memberships;
+mod running_bookings;
+
+use super::processes;
