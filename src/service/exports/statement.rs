@@ -38,6 +38,11 @@ impl Item {
         }
     }
 
+    fn hours(name: &'static str, kind: DeskKind, minutes: u64) -> Option<Self> {
+        (minutes > 0)
+            .then(|| Self::used(name, Kinds::from_iter([kind]), Some(Unit::Hours), minutes))
+    }
+
     fn used(name: &'static str, kinds: Kinds, unit: Option<Unit>, used: u64) -> Self {
         Self {
             name,
@@ -94,6 +99,14 @@ pub(super) fn write(sheet: &mut Sheet, statement: &Statement) -> Result<(), Fail
             write([team, email, name, plan], item)?;
         }
     }
+    for ((email, name), used) in &statement.outside_guests {
+        for kind in DeskKind::ALL {
+            if let Some(item) = Item::hours("outside_guest", kind, used.booked_minutes(kind, true))
+            {
+                write(["", email, name, ""], item)?;
+            }
+        }
+    }
     Ok(())
 }
 
@@ -122,9 +135,7 @@ fn items_of(member: &MemberStatement) -> Vec<Item> {
         quantities: [pass.allowance.quantity().map(u64::from), None, None],
     }));
     let hours = |name, kind, of_guests| {
-        let minutes = member.used.booked_minutes(kind, of_guests);
-        (minutes > 0)
-            .then(|| Item::used(name, Kinds::from_iter([kind]), Some(Unit::Hours), minutes))
+        Item::hours(name, kind, member.used.booked_minutes(kind, of_guests))
     };
     items.extend(
         member

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use mesto_booking::{
     accounts::account::{User, UserStatus},
+    bookings::booking::Booking,
     ids::{TeamId, UserId},
     memberships::{
         allowance::{Allowance, Unit},
@@ -41,6 +42,8 @@ pub struct Statement {
     pub members: Vec<MemberStatement>,
     /// The teams with members or charges, in the same order.
     pub teams: Vec<TeamStatement>,
+    /// The guests without a host, by address and name; both are empty once they are erased.
+    pub outside_guests: BTreeMap<(String, String), Used>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -124,10 +127,30 @@ impl Service {
         consistency: Consistency,
         month: Option<Month>,
     ) -> Result<Indexed<Statement>, Failure> {
+        let mut outside_guests = BTreeMap::<_, Used>::new();
+        let visit = |view: &ReadView<'_>, booking: &Booking, month| {
+            if booking.has_no_host() && !booking.is_pending() {
+                let guest = query::booking_info(view.store, booking)
+                    .guest
+                    .map(|it| it.person);
+                let key = guest.map(|it| {
+                    (
+                        it.email.map(String::from).unwrap_or_default(),
+                        String::from(it.name),
+                    )
+                });
+                outside_guests
+                    .entry(key.unwrap_or_default())
+                    .or_default()
+                    .add(booking, month, view.now);
+            }
+        };
         let Indexed {
             value: (month, mut used),
             index,
-        } = self.used_by_member(admin, consistency, month, None).await?;
+        } = self
+            .used_by_member(admin, consistency, month, None, visit)
+            .await?;
         let (mut members, mut after, mut names) = (Vec::new(), None, Names::default());
         loop {
             self.read_local(|view| {
@@ -163,6 +186,7 @@ impl Service {
             month,
             members,
             teams,
+            outside_guests,
         };
         Ok(Indexed { value, index })
     }

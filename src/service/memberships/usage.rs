@@ -155,7 +155,7 @@ impl Service {
             value: (month, used),
             index,
         } = self
-            .used_by_member(admin, consistency, month, space)
+            .used_by_member(admin, consistency, month, space, |_, _, _| {})
             .await?;
         let used = Vec::from_iter(used);
         let (mut members, mut names) = (Vec::with_capacity(used.len()), Names::default());
@@ -176,12 +176,14 @@ impl Service {
         Ok(Indexed { value, index })
     }
 
+    /// `visit` also gets each booking that is counted.
     pub(super) async fn used_by_member(
         &self,
         admin: &Admin,
         consistency: Consistency,
         month: Option<Month>,
         space: Option<&str>,
+        mut visit: impl FnMut(&ReadView<'_>, &Booking, Month),
     ) -> Result<Indexed<(Month, BTreeMap<UserId, Used>)>, Failure> {
         let first = self.read_as_admin_at(admin, consistency, |view| {
             let spaces = match space {
@@ -210,6 +212,7 @@ impl Service {
                     let new = taken.flatten().filter(|taken| seen.insert(taken.booking));
                     for booking in new.filter_map(|it| query::booking(view.store, it.booking)) {
                         if Booked::from(&booking).days_in(month).next().is_some() {
+                            visit(view, &booking, month);
                             used.entry(booking.user)
                                 .or_default()
                                 .add(&booking, month, now);

@@ -55,7 +55,12 @@ async fn a_request_holds_nothing_until_it_is_confirmed_and_then_awaits_staff() {
     late.is_problem(409, "slot_taken");
     assert!(!late.text.contains(&club.desk), "{late:?}");
 
+    assert!(club.statement("03").await.is_empty());
     succeeded(club.call("desk", post(&path(&booking, "/approve"))).await);
+    assert_eq!(
+        club.statement("03").await,
+        [",zyzzyva,Buy at spam.example,,outside_guest,room,hours,,1,"]
+    );
     let internal = json!({"title": "Internal", "attendees": [{"name": "Internal"}]});
     succeeded(
         club.call("desk", patch(&path(&booking, "")).json(&internal))
