@@ -54,8 +54,8 @@ pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
     ));
     if let Some((first, last)) = report.log {
         say(&format!(
-            "log entries {first} to {last} were not applied yet, and are kept. If they erase somebody, start the node, stop it with \
-             SIGTERM and compact it again"
+            "log entries {first} to {last} were not applied yet, and are kept. That matters only if somebody was erased in the \
+             node's last seconds: then run it for a moment, and compact it again"
         ));
     }
     let mail = config

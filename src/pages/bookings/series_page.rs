@@ -86,7 +86,8 @@ async fn page(
         }
         p.eyebrow { (locale.t("series")) }
         h1 { (describe_rule(locale, &series.rule)) }
-        (alert(ctx, problem))
+        @if problem.is_some_and(|it| it.code() == Code::Conflicts) { div.alert role="alert" { strong { (locale.t("series-not-changed")) } } }
+        @else { (alert(ctx, problem)) }
         @if let Some(refused) = refused { (in_the_way(ctx, &refused.parts)) }
         @if !open.is_empty() {
             div.series-edit { (change_form(ctx, id, (&open, &desks), may_need_approval, refused)) (holiday_form(ctx, id, refused)) }
@@ -238,7 +239,23 @@ pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
             .await
             .0
     };
-    after(&ctx, id, &form, cancelled.await.map(|_| "cancelled")).await
+    let holiday = form
+        .text("from")
+        .parse()
+        .ok()
+        .zip(form.text("until").parse().ok());
+    let result = cancelled.await.and_then(|series| {
+        let bookings = series.value.bookings.iter().map(|it| &it.details);
+        let mut dates =
+            bookings.map(|it| dates::local_date(it.booking.interval.starts(), &it.time_zone));
+        match holiday {
+            Some((first, last)) if !dates.any(|it| it >= first && it <= last) => Err(
+                Failure::field("/until", "no_dates", "the series has no date then"),
+            ),
+            _ => Ok("cancelled"),
+        }
+    });
+    after(&ctx, id, &form, result).await
 }
 
 /// Shows the series with the note that `result` names, or with what is wrong with the form.

@@ -26,13 +26,13 @@ use crate::{
 };
 
 /// The people in a text as email programs copy them: `Ann Lee <ann@example.com>`, addresses or names, one a line. A line with several
-/// addresses can also separate them by commas or semicolons.
+/// addresses can also separate them by commas, semicolons or spaces.
 fn requests(typed: &str) -> Vec<AttendeeRequest> {
     let mut entries = Vec::new();
     for line in typed.lines() {
         // A comma before an address is part of a name: "Lee, Ann <ann@example.com>".
         let mut entry = String::new();
-        for part in line.split_inclusive([',', ';']) {
+        for part in line.split_inclusive([',', ';', ' ', '\t']) {
             entry.push_str(part);
             if part.contains('@') || part.ends_with(';') {
                 entries.push(std::mem::take(&mut entry));
@@ -177,7 +177,8 @@ mod tests {
 
     #[test]
     fn lists_are_read_as_email_programs_copy_them() {
-        let typed = "a@x.org, b@x.org; \"Lee, Ann\" <c@x.org>;\r\n\nBo Li\td@x.org\nDoe, Jo\n";
+        let typed =
+            "e@x.org a@x.org, b@x.org; \"Lee, Ann\" <c@x.org>;\r\n\nBo Li\td@x.org\nDoe, Jo\n";
         let read = requests(typed).into_iter().map(|it| {
             format!(
                 "{}|{}",
@@ -188,6 +189,7 @@ mod tests {
         assert_eq!(
             Vec::from_iter(read),
             [
+                "|e@x.org",
                 "|a@x.org",
                 "|b@x.org",
                 "Lee, Ann|c@x.org",

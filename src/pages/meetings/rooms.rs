@@ -140,9 +140,18 @@ pub(crate) async fn find(
         .max(day.now);
     let large_enough =
         rooms(&day).filter(|(desk, _)| desk.capacity.0.is_none_or(|it| it >= people));
-    let free = large_enough.filter_map(|room| Some((&room.0, free_from(&day, room, at)?)));
+    // A room that needs approval cannot be had at once, so "now" also means its next slot.
+    let soon = |room| {
+        let next = slots(&day, room)
+            .map(|(slot, _)| slot.starts())
+            .find(|it| *it > at)?;
+        (at == day.now && next.ms_since(at) <= USUAL_MS).then(|| free_from(&day, room, next))?
+    };
+    let free = large_enough
+        .filter_map(|room| Some((&room.0, free_from(&day, room, at).or_else(|| soon(room))?)));
     let Some((room, time)) = free.min_by_key(|(room, time)| {
         (
+            time.starts().max(at),
             Reverse(time.length_ms().min(USUAL_MS)),
             room.capacity.0.unwrap_or(u16::MAX),
         )

@@ -79,6 +79,8 @@ impl BookingEmail {
         let summary = of_kind(&format!("{topic}{variant}"));
         let footer = if self.to_attendee {
             "footer-to-attendee"
+        } else if self.to_guest && self.approval.is_some() {
+            "footer-to-requester"
         } else if self.to_guest {
             "footer-to-guest"
         } else {

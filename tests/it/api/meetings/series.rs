@@ -199,3 +199,25 @@ async fn an_overnight_series_that_moves_to_the_morning_ends_on_the_same_day() {
         "2026-03-16T11:00:00+01:00"
     );
 }
+
+#[tokio::test]
+async fn the_page_says_when_a_holiday_has_no_date() {
+    let club = Club::new(&["anna"]).await;
+    let page = weekly(&club).await.replace("/api/v1/bookings", "");
+    let mut anna =
+        crate::pages::browser::Browser::signed_in_as(&club.app, "anna@example.com").await;
+    for (until, status) in [("2026-03-22", 422), ("2026-03-23", 303)] {
+        let form = anna
+            .open(&page)
+            .await
+            .form_with(&format!("{page}/cancel"), "until");
+        let response = anna
+            .submit(&form.fill("from", "2026-03-17").fill("until", until))
+            .await;
+        assert_eq!(response.status, status);
+        assert_eq!(
+            response.text.contains("no date on these days"),
+            status == 422
+        );
+    }
+}

@@ -153,3 +153,5 @@ kind-device-deleted = Gerät widerrufen
 kind-device-used = Aktion an einem Gerät
 approve-series = Alle Termine annehmen ({ $count })
 notice-approved-several = Angenommene Anfragen: { $count }.
+series-not-changed = Nichts wurde geändert. Diese Termine stehen im Weg:
+field-no-dates = Die Serie hat an diesen Tagen keinen Termin.

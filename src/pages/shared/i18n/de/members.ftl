@@ -797,5 +797,5 @@ series-total = Bis zu { $count ->
         [one] { $count } Buchung
        *[other] { $count } Buchungen
     } mit { $time } insgesamt.
-series-left = Sie haben in dem Monat noch { $time } übrig.
+series-left = In dem Monat sind noch höchstens { $time } buchbar, auch über das Kontingent hinaus.
 series-recount = Summe aktualisieren

@@ -157,3 +157,5 @@ kind-device-deleted = Device revoked
 kind-device-used = Action at a device
 approve-series = Approve all dates ({ $count })
 notice-approved-several = Requests approved: { $count }.
+series-not-changed = Nothing was changed. These dates are in the way:
+field-no-dates = The series has no date on these days.

@@ -803,5 +803,5 @@ series-total = Up to { $count ->
         [one] { $count } booking
        *[other] { $count } bookings
     }, { $time } in all.
-series-left = You have { $time } left in that month.
+series-left = You can book at most { $time } more in that month, including any overage.
 series-recount = Update the total

@@ -153,3 +153,5 @@ kind-device-deleted = Dispositivo revocado
 kind-device-used = Acción en un dispositivo
 approve-series = Aprobar todas las fechas ({ $count })
 notice-approved-several = Solicitudes aprobadas: { $count }.
+series-not-changed = No se ha cambiado nada. Estas fechas lo impiden:
+field-no-dates = La serie no tiene ninguna fecha en esos días.

@@ -797,5 +797,5 @@ series-total = Hasta { $count ->
         [one] { $count } reserva
        *[other] { $count } reservas
     }, { $time } en total.
-series-left = Te quedan { $time } ese mes.
+series-left = Ese mes se pueden reservar como máximo { $time } más, incluido el exceso.
 series-recount = Actualizar el total

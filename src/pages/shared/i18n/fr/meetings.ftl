@@ -154,3 +154,5 @@ kind-device-deleted = Appareil révoqué
 kind-device-used = Action sur un appareil
 approve-series = Approuver toutes les dates ({ $count })
 notice-approved-several = Demandes approuvées : { $count }.
+series-not-changed = Rien n’a été modifié. Ces dates l’empêchent :
+field-no-dates = La série n’a aucune date ces jours-là.

@@ -800,5 +800,5 @@ series-total = Jusqu’à { $count ->
         [one] { $count } réservation
        *[other] { $count } réservations
     }, { $time } au total.
-series-left = Il vous reste { $time } ce mois-là.
+series-left = Vous pouvez encore réserver au plus { $time } ce mois-là, dépassement compris.
 series-recount = Actualiser le total

@@ -153,3 +153,5 @@ kind-device-deleted = Устройство отозвано
 kind-device-used = Действие на устройстве
 approve-series = Одобрить все даты ({ $count })
 notice-approved-several = Одобрено заявок: { $count }.
+series-not-changed = Ничего не изменилось. Мешают эти даты:
+field-no-dates = В эти дни у серии нет броней.

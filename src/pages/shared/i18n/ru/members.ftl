@@ -830,5 +830,5 @@ any-desk-none = На всё это время свободных столов н
 book-what-fits = Забронировать { $when }
 own-desk-waits = { $desk } закреплён за вами, бронировать не нужно.
 series-total = Броней: до { $count }, всего { $time }.
-series-left = В этом месяце у вас осталось { $time }.
+series-left = В том месяце можно забронировать ещё не больше { $time }, включая перерасход.
 series-recount = Пересчитать

@@ -33,3 +33,4 @@ room-request = Jemand hat mit dieser Adresse bei { $brand } einen Raum angefragt
     { $link }
 
     Heben Sie diese E-Mail auf: Derselbe Link zeigt die Entscheidung und erlaubt das Stornieren. Wenn Sie es nicht waren, ignorieren Sie sie.
+footer-to-requester = Sie erhalten diese E-Mail, weil bei { $brand } ein Platz für Sie angefragt wurde. Wenn Sie selbst angefragt haben, können Sie über den Link in unserer ersten E-Mail stornieren.

@@ -33,3 +33,4 @@ room-request = Somebody has asked { $brand } for a room with this address. If th
     { $link }
 
     Keep this email: the same link shows the decision and lets you cancel. If it was not you, ignore it.
+footer-to-requester = You get this email because a place at { $brand } was requested for you. If you asked for it yourself, the link in our first email lets you cancel.

@@ -33,3 +33,4 @@ room-request = Alguien ha solicitado una sala en { $brand } con esta dirección.
     { $link }
 
     Guarde este correo: el mismo enlace muestra la decisión y permite cancelar. Si no fue usted, ignórelo.
+footer-to-requester = Este correo se envía porque se solicitó un lugar en { $brand } con esta dirección. Quien lo solicitó puede cancelarlo con el enlace del primer correo.

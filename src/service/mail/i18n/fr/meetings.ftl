@@ -33,3 +33,4 @@ room-request = Quelqu’un a demandé une salle à { $brand } avec cette adresse
     { $link }
 
     Gardez cet e-mail : le même lien montre la décision et permet d’annuler. Si ce n’est pas vous, ignorez-le.
+footer-to-requester = Vous recevez cet e-mail car une place a été demandée pour vous chez { $brand }. Si vous l’avez demandée vous-même, le lien de notre premier e-mail permet d’annuler.
