@@ -94,7 +94,7 @@ const { error } = await travel("pictures", async () => {
     const admin = await person({ language });
     await admin.setViewportSize({ width: 1366, height: 800 });
     await signIn(admin, ADMIN);
-    for (const [name, path] of [["today", "/admin/today?space=foundry"], ["people", "/admin/users"]]) {
+    for (const [name, path] of [["today", "/admin/today?space=foundry"], ["people", "/admin/users"], ["statement", "/admin/statement"]]) {
       await admin.goto(path);
       await save(admin, name + suffix);
     }
