@@ -175,18 +175,9 @@ impl DataDir {
                 database.join(part).display()
             )));
         }
-        remove_spare(path)?;
-        let engine = DiskEngine::open(&database, options.cache_bytes, options.segment_bytes)?;
-        // The database renames files of its own when it opens.
-        sync_directories(&database)?;
+        let engine = open_database(path, options, marker)?;
         let created = marker.is_none();
-        let marker = match marker {
-            Some(marker) => {
-                check_belongs(&engine, marker)?;
-                marker
-            }
-            None => initialise(path, &engine)?,
-        };
+        let marker = marker.map_or_else(|| initialise(path, &engine), Ok)?;
         let snapshots = Arc::new(DirSnapshots::open(&path.join(SNAPSHOTS))?);
         sync_directory(path)?;
         Ok(DataDir {
@@ -254,6 +245,29 @@ pub(crate) fn database_path(path: &Path) -> PathBuf {
 
 pub(crate) fn snapshots_path(path: &Path) -> PathBuf {
     path.join(SNAPSHOTS)
+}
+
+/// Opens the database, and checks it against its marker. A spare one is removed only after that, unless it fills the disk.
+pub(crate) fn open_database(
+    path: &Path,
+    options: &DataDirOptions,
+    marker: Option<Marker>,
+) -> Result<DiskEngine, StorageError> {
+    let database = database_path(path);
+    let open = || DiskEngine::open(&database, options.cache_bytes, options.segment_bytes);
+    let engine = match open() {
+        Err(error) if error.is_full() && path.join(SPARE_DATABASE).exists() => {
+            remove_spare(path).and_then(|()| open())
+        }
+        opened => opened,
+    }?;
+    // The database renames files of its own when it opens.
+    sync_directories(&database)?;
+    if let Some(marker) = marker {
+        check_belongs(&engine, marker)?;
+        remove_spare(path)?;
+    }
+    Ok(engine)
 }
 
 /// Removes the database that a rewrite has left beside the real one. The rename that exchanged them must be durable first.

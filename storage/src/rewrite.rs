@@ -12,7 +12,7 @@ use std::sync::{Arc, mpsc};
 use rustix::fs::{CWD, RenameFlags, renameat_with};
 
 use crate::data_dir::{
-    Marker, SPARE_DATABASE, check_belongs, database_path, is_unfinished, lock, read_marker,
+    Marker, SPARE_DATABASE, database_path, is_unfinished, lock, open_database, read_marker,
     remove_spare, snapshots_path, stamp, sync_directories,
 };
 use crate::disk_engine::DiskEngine;
@@ -21,8 +21,8 @@ use crate::panics::catching;
 use crate::snapshot_files::DirSnapshots;
 use crate::util::{remove_directory, sync_directory};
 use crate::{
-    Done, Log, LogOptions, LogWriter, SnapshotFiles, State, StateOptions, StorageError,
-    VerifyReport, log, verify,
+    DataDirOptions, Done, Log, LogOptions, LogWriter, SnapshotFiles, State, StateOptions,
+    StorageError, VerifyReport, log, verify,
 };
 
 const CACHE_BYTES: u64 = 32 << 20;
@@ -57,20 +57,25 @@ pub fn rewrite<E: From<StorageError>>(
     }
     let _lock = lock(path)?;
     let marker = read_marker(path)?.ok_or_else(incomplete)?;
-    remove_spare(path)?;
+    check_movable(path, &database)?;
     remove_directory(&path.join(verify::TEMP_NAME))?;
+    let old = catching(|| open_database(path, &DataDirOptions::default(), Some(marker)));
+    let old = Arc::new(old.map_err(StorageError::corruption)??);
+    let snapshots = DirSnapshots::open(&snapshots_path(path))?;
 
     let replace = || -> Result<VerifyReport, E> {
-        let old = open(&database)?;
-        sync_directories(&database)?;
-        check_belongs(&old, marker)?;
         let (log, _log_writer) = Log::open(old.clone(), LogOptions::default())?;
         let (state, _state_writer) = State::open(old.clone(), &log, StateOptions::default())?;
+        // Only a snapshot that is being installed may be ahead of the log. The purge would hide any other cause.
+        let last = log.last().map(|it| it.index).max(log.purged_index());
+        if last.unwrap_or(0) < state.applied().index && snapshots.list()?.is_empty() {
+            return Err(StorageError::corruption("the log ends before the state").into());
+        }
         let plan = plan(&log, &state)?;
         let new = open(&spare)?;
         stamp(&new, marker)?;
         log::copy_meta(old.as_ref(), new.as_ref())?;
-        copy(&log, &state, plan, new, &DirSnapshots::existing(path))?;
+        copy(&log, &state, plan, new, &snapshots)?;
         let report = check(&spare, marker)?;
         sync_directories(&spare)?;
         sync_directory(path)?;
@@ -82,7 +87,6 @@ pub fn rewrite<E: From<StorageError>>(
     let removed = remove_spare(path);
     let report = replaced??;
     removed?;
-    let snapshots = DirSnapshots::open(&snapshots_path(path))?;
     for name in snapshots.list()? {
         snapshots.remove(&name)?;
     }
@@ -101,6 +105,40 @@ fn check_owner(database: &Path) -> Result<(), StorageError> {
         database.display(),
         metadata.uid()
     )))
+}
+
+/// Refuses a database with a link or a mount point in it. The exchange would leave the old data behind a link, and a mount would later
+/// cover the new files.
+fn check_movable(path: &Path, part: &Path) -> Result<(), StorageError> {
+    let failed = |error| StorageError::file("inspect", part, error);
+    let metadata = fs::symlink_metadata(part).map_err(failed)?;
+    if metadata.is_file() {
+        return Ok(());
+    }
+    if metadata.is_symlink()
+        || metadata.dev() != fs::metadata(path).map_err(failed)?.dev()
+        || is_mount_point(part)
+    {
+        return Err(StorageError::refused(format!(
+            "{} is a link or a mount point, and cannot be replaced",
+            part.display()
+        )));
+    }
+    let mut entries = fs::read_dir(part).map_err(failed)?;
+    entries.try_for_each(|entry| check_movable(path, &entry.map_err(failed)?.path()))
+}
+
+/// This also finds a bind mount within one file system.
+#[cfg(target_os = "linux")]
+fn is_mount_point(path: &Path) -> bool {
+    use rustix::fs::{AtFlags, StatxAttributes, StatxFlags, statx};
+    statx(CWD, path, AtFlags::empty(), StatxFlags::empty())
+        .is_ok_and(|it| it.stx_attributes.contains(StatxAttributes::MOUNT_ROOT))
+}
+
+#[cfg(not(target_os = "linux"))]
+fn is_mount_point(_: &Path) -> bool {
+    false
 }
 
 fn open(database: &Path) -> Result<Arc<DiskEngine>, StorageError> {

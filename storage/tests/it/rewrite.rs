@@ -57,6 +57,15 @@ fn compact(path: &Path) -> Result<VerifyReport, StorageError> {
     })
 }
 
+/// Unlike `folders::copy` it starts no process, which would hold the locks of other tests for a moment.
+fn copy(from: &Path, to: &Path) {
+    for file in folders::files(from) {
+        let target = to.join(file.strip_prefix(from).expect("it is inside"));
+        fs::create_dir_all(target.parent().expect("a folder")).expect("a folder");
+        fs::copy(file, target).expect("a copy");
+    }
+}
+
 fn has_erased_name(path: &Path) -> bool {
     let mut contents = folders::files(path)
         .into_iter()
@@ -98,7 +107,7 @@ fn an_open_removes_the_database_that_an_interrupted_rewrite_left() {
     let root = tempfile::tempdir().expect("a folder");
     let (path, old) = (root.path().join("node"), root.path().join("old"));
     fill(&path, 5);
-    folders::copy(&path.join("db"), &old);
+    copy(&path.join("db"), &old);
     compact(&path).expect("it is rewritten");
     fs::rename(old, path.join("db.aside")).expect("a rename");
     assert!(has_erased_name(&path));
@@ -112,13 +121,27 @@ fn a_store_that_is_in_use_or_cut_off_is_not_rewritten() {
     let (path, old) = (root.path().join("node"), root.path().join("old"));
     assert!(compact(&path).is_err() && !path.exists());
     fill(&path, 5);
-    folders::copy(&path.join("db"), &old);
+    copy(&path.join("db"), &old);
     let running = open(&path);
     assert!(matches!(compact(&path), Err(StorageError::Locked { .. })));
     drop(running);
-    folders::remove(&path.join("db"));
+    fs::rename(path.join("db"), path.join("db.aside")).expect("a rename");
     fs::rename(old, path.join("db")).expect("a rename");
     let refused = compact(&path).expect_err("it lacks the last seal");
     assert!(refused.to_string().contains("is missing"), "{refused}");
+    assert!(path.join("db.aside").exists(), "the only whole copy stays");
     assert!(!verify(&path).expect("a report").is_sound());
+}
+
+#[test]
+fn a_store_with_a_part_elsewhere_is_not_rewritten() {
+    for part in ["db", "db/journal"] {
+        let root = tempfile::tempdir().expect("a folder");
+        let (path, elsewhere) = (root.path().join("node"), root.path().join("elsewhere"));
+        fill(&path, 5);
+        fs::rename(path.join(part), &elsewhere).expect("a rename");
+        std::os::unix::fs::symlink(&elsewhere, path.join(part)).expect("a link");
+        let refused = compact(&path).expect_err("the old data would stay");
+        assert!(refused.to_string().contains("is a link"), "{refused}");
+    }
 }
