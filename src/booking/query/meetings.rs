@@ -252,6 +252,16 @@ pub struct EntryRights {
     pub assigned: Vec<Desk>,
 }
 
+impl EntryRights {
+    /// The meetings at which coming in is an arrival. An invitation must not tell its organiser when a member comes to their own desk.
+    pub fn arrivals(&self) -> impl Iterator<Item = &(Booking, Attendee)> {
+        let is_visit = self.bookings.is_empty() && self.assigned.is_empty();
+        self.attended
+            .iter()
+            .filter(move |(_, it)| is_visit && it.arrived_at.is_none())
+    }
+}
+
 /// The bookings that admit an address at a door: those that are not pending, and that run or start soon. A suspended account has none.
 #[must_use]
 pub fn entry(store: &dyn Store, now: Instant, door: &Device, email: &Email) -> EntryRights {

@@ -1,6 +1,6 @@
 // Keeps a display's screen current, and says so when it cannot.
 
-const PAUSE_MS = 3000;
+const POLL_MS = 3000;
 const TIMEOUT_MS = 5000;
 /** After this long without an answer, the screen is marked as out of date. */
 const STALE_MS = 15000;
@@ -31,7 +31,7 @@ async function refresh(screen, warning) {
     // The node is gone, or there is no network. It is asked again below.
   }
   if (Date.now() - answeredAt > STALE_MS) warning.hidden = false;
-  setTimeout(refresh, PAUSE_MS, screen, warning);
+  setTimeout(refresh, POLL_MS, screen, warning);
 }
 
 if (live && stale) refresh(live, stale);

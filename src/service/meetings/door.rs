@@ -40,10 +40,7 @@ impl Service {
                 || !rights.attended.is_empty()
                 || rights.assigned.iter().any(|it| is_open(view, it));
             let is_awaited = rights.bookings.iter().any(|it| it.checked_in_at.is_none())
-                || rights
-                    .attended
-                    .iter()
-                    .any(|(_, it)| it.arrived_at.is_none());
+                || rights.arrivals().next().is_some();
             Ok((is_allowed, is_awaited))
         });
         let Indexed {

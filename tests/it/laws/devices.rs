@@ -3,6 +3,7 @@
 use mesto_booking::{
     bookings::booking::Booking,
     instant::{HOUR_MS, MINUTE_MS},
+    meetings::attendee::Attendee,
     query,
 };
 use mesto_service::{Context, Failure, Write};
@@ -113,7 +114,7 @@ pub(super) async fn use_door(world: &mut World) -> Checked {
             .iter()
             .flat_map(|it| world.app.look(|store| query::attendees(store, it)));
         let attends = attendees
-            .filter(|it| it.is_invited())
+            .filter(Attendee::is_invited)
             .filter_map(|it| it.person.email)
             .any(|it| it.as_str() == email(name));
         let has_booked = due

@@ -202,12 +202,16 @@ impl Entry<'_> {
         }
     }
 
-    /// Tells the invited members of a new title. Outsiders never see it.
+    /// Tells the invited members of a new title. Outsiders never see it. It counts as one email towards the limit.
     pub(in crate::apply) fn email_title(&mut self, booking: &Booking) {
         if !format::has_meetings(self.stamp.format) || booking.interval.ends() <= self.now() {
             return;
         }
-        for attendee in query::attendees(self.store, booking) {
+        let attendees = query::attendees(self.store, booking);
+        if attendees.is_empty() || !self.count_guest_email(booking, false) {
+            return;
+        }
+        for attendee in attendees {
             if attendee.is_invited() && attendee.user.is_some_and(|it| it != booking.user) {
                 self.record_email_due(booking, attendee.number, Topic::Changed);
             }

@@ -326,11 +326,11 @@ impl Entry<'_> {
 
     fn enter(&mut self, door: &Device, email: &Email) -> Outcome {
         let entry = query::entry(self.store, self.now(), door, email);
+        for (booking, attendee) in entry.arrivals() {
+            self.mark_arrived(booking, attendee.clone());
+        }
         for booking in entry.bookings {
             self.arrive(booking);
-        }
-        for (booking, attendee) in entry.attended {
-            self.mark_arrived(&booking, attendee);
         }
         Outcome::Done
     }

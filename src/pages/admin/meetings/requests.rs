@@ -73,7 +73,7 @@ pub(in crate::admin) async fn pending(
         all.extend(items);
         match next {
             Some(Next::Newest(last)) if all.len() < READ_MAX => {
-                wanted.order = Order::Newest(Some(last))
+                wanted.order = Order::Newest(Some(last));
             }
             _ => break,
         }

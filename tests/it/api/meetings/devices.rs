@@ -112,12 +112,13 @@ async fn a_door_stops_admitting_for_a_suspended_organiser_and_a_removed_desk() {
         )
         .await,
     );
-    club.meeting(
-        "anna",
-        ("03-04", 9, 10),
-        json!({"attendees": [{"email": email("friend")}]}),
-    )
-    .await;
+    let meeting = club
+        .meeting(
+            "anna",
+            ("03-04", 9, 10),
+            json!({"attendees": [{"email": email("friend")}, {"email": email("boris")}]}),
+        )
+        .await;
     club.book("boris", &club.desk, "03-03", (9, 10)).await;
     club.go_to("03-04", 9).await;
     club.change(
@@ -132,6 +133,12 @@ async fn a_door_stops_admitting_for_a_suspended_organiser_and_a_removed_desk() {
         ]
     };
     assert_eq!(both().await, [true, true]);
+    // The organiser does not learn when a member comes to their own desk.
+    let shown = succeeded(club.call("anna", get(&path(&meeting, ""))).await);
+    assert_eq!(
+        [0, 1].map(|at| shown["attendees"][at]["arrived_at"].is_string()),
+        [true, false]
+    );
     club.set("anna", json!({"status": "disabled"})).await;
     club.app
         .succeeds(delete(&format!("/api/v1/admin/desks/{}", club.desk)).token(OPERATOR))
