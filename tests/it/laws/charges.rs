@@ -95,7 +95,7 @@ pub(super) fn recount(world: &mut World) -> Checked {
             if let Some(terms) = world.history.terms.get(&(user, month)) {
                 let days = days(world, user, month);
                 check_minutes(terms, month, &parts, &days)?;
-                check_sources(world, user, terms, &days)?;
+                check_sources(world, (user, month), terms, &days, &before)?;
                 check_balances(world, (user, month), terms, &taken)?;
             }
         }
@@ -189,7 +189,13 @@ fn check_minutes(terms: &Terms, month: Month, parts: &Parts, days: &[Day]) -> Ch
 }
 
 /// A charge goes to an allowance that the member has for that kind and date, unless it stays with a former team or a removed pass.
-fn check_sources(world: &World, user: UserId, terms: &Terms, days: &[Day]) -> Checked {
+fn check_sources(
+    world: &World,
+    (user, month): (UserId, Month),
+    terms: &Terms,
+    days: &[Day],
+    before: &Taken,
+) -> Checked {
     let passes = world.app.look(|store| query::passes(store, user));
     for day in days {
         for charge in &day.charges {
@@ -217,7 +223,11 @@ fn check_sources(world: &World, user: UserId, terms: &Terms, days: &[Day]) -> Ch
                 (it.kinds, it.unit) == (key.kinds, key.unit)
                     && (it.overage || charge.cover != Cover::Overage)
             };
-            let holds = own.iter().any(pays) && is_charged(terms, charge.kind, day.person > 0);
+            // A pass stays spent when its member loses their last limit.
+            let stays_spent = matches!(key.source, Source::Pass(_))
+                && before.contains_key(&(user, month, key, charge.cover));
+            let holds = own.iter().any(pays)
+                && (stays_spent || is_charged(terms, charge.kind, day.person > 0));
             Law::Totals.require(holds, "a charge is outside the month's terms", detail)?;
         }
     }
