@@ -81,10 +81,15 @@ export const alone = {
 
     await member.goto("/");
     const find = member.getByRole("form", { name: "Find a room: Forum" });
-    await find.locator("[name=people]").selectOption("4");
-    await find.locator("[name=at]").selectOption({ label: local(starts + 8 * QUARTER_MS) });
-    await looked(member, PHONE, "find-room");
-    await find.getByRole("button").click();
+    // The home page has the first four spaces, and other journeys add some.
+    if ((await api("GET", "/spaces?limit=4", { token: admin })).items.some(({ slug }) => slug === "forum")) {
+      await find.locator("[name=people]").selectOption("4");
+      await find.locator("[name=at]").selectOption({ label: local(starts + 8 * QUARTER_MS) });
+      await looked(member, PHONE, "find-room");
+      await find.getByRole("button").click();
+    } else {
+      await member.goto(`/spaces/forum/room?people=4&at=${new Date(starts + 8 * QUARTER_MS).toISOString()}`);
+    }
     await member.getByRole("heading", { name: "Nook" }).waitFor();
     await member.getByLabel("Purpose").fill("Planning");
     await looked(member, PHONE, "request-room");
