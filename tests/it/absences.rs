@@ -325,3 +325,17 @@ fn a_planted_word_is_found() {
     assert!(names("    unsafe { call() }", "unsafe {"));
     assert!(!names("fn unsafely() {}", "unsafe fn"));
 }
+
+#[test]
+fn the_dist_profile_leaves_no_package_unoptimised() {
+    let profiles = &manifest(".")["profile"];
+    let packages_at = |profile: &str, level: i64| {
+        let packages = profiles[profile]["package"]
+            .as_table()
+            .expect("a table")
+            .iter();
+        let found = packages.filter(|(_, it)| it.get("opt-level") == Some(&level.into()));
+        BTreeSet::from_iter(found.map(|(name, _)| name.clone()))
+    };
+    assert_eq!(packages_at("release", 0), packages_at("dist", 3));
+}

@@ -67,7 +67,7 @@ impl Cluster {
     /// Writes the configuration of `size` nodes to a temporary folder, and starts none.
     pub fn prepare(size: u64, raft: &str) -> Self {
         let folder = TempDir::new().expect("a temporary folder");
-        let mut cluster = Self::empty(folder.path(), &format!("[raft]\n{raft}\n"), built_binary());
+        let mut cluster = Self::empty(folder.path(), &format!("[raft]\n{raft}\n"), chosen_binary());
         cluster.temporary = Some(folder);
         for _ in 0..size {
             cluster.extend();
