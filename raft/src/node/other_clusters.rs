@@ -249,7 +249,12 @@ impl Inner {
     /// The standing of this node alone, for its report.
     pub(super) fn own_standing(&self) -> Standing {
         let turn = self.others.lock().turn;
-        turn.standing(self.is_out_of_step())
+        turn.standing(self.is_out_of_step(), self.is_in_step())
+    }
+
+    fn is_in_step(&self) -> bool {
+        let has_been_fresh = self.fresh_at.lock().is_some();
+        has_been_fresh && !self.is_out_of_step()
     }
 
     fn announcement(&self, addresses: &Addresses) -> Option<Announcement> {
@@ -374,7 +379,7 @@ impl Inner {
             tracing::warn!(%error, "cannot record that another cluster claims this address");
         }
         let is_alone = self.membership().nodes().count() == 1;
-        let is_in_step = self.fresh_at.lock().is_some() && !self.is_out_of_step();
+        let is_in_step = self.is_in_step();
         let mut others = self.others.lock();
         if began < others.asked_at || began.elapsed() > PAUSE_TIME {
             return;

@@ -96,11 +96,11 @@ impl Turn {
         matches!(self, Self::GivingWay { .. })
     }
 
-    /// The standing of this node alone.
-    pub(crate) fn standing(self, is_stalled: bool) -> Standing {
+    /// The standing of this node alone. Clients are served as soon as it is in step, which may be before the next round.
+    pub(crate) fn standing(self, is_stalled: bool, is_in_step: bool) -> Standing {
         match self {
             Self::GivingWay { rounds } if rounds >= YIELD_ROUNDS => Standing::Yielded,
-            Self::Taken { rounds_left, .. } if rounds_left > 0 => Standing::Serving,
+            Self::Taken { rounds_left, .. } if rounds_left > 0 || is_in_step => Standing::Serving,
             _ if is_stalled => Standing::Stalled,
             _ => Standing::Starting,
         }
@@ -184,5 +184,19 @@ mod tests {
             let next = turn.next(&own, &[rival], Instant::now(), true);
             assert_eq!(next.gives_way(), stops, "{own:?} against {addresses}");
         }
+    }
+
+    #[test]
+    fn a_node_counts_as_serving_as_soon_as_it_has_its_majority() {
+        let taken = Turn::Taken {
+            rounds_left: 0,
+            insists: false,
+        };
+        assert_eq!(taken.standing(false, false), Standing::Starting);
+        assert_eq!(taken.standing(false, true), Standing::Serving);
+        assert_eq!(
+            Turn::GivingWay { rounds: 0 }.standing(false, true),
+            Standing::Starting
+        );
     }
 }
