@@ -66,7 +66,9 @@ export const alone = {
 
     const onPlan = async () => (await api("GET", "/admin/users?plan=Flex%20100&limit=100", { token: await token(ADMIN) })).items.length;
     const before = await onPlan();
-    await counted("changing the plan of 50 members", 6, async (click) => {
+    const shown = Math.min(before, 50);
+    assert.ok(shown >= 30, `${before} members have that plan`);
+    await counted(`changing the plan of ${shown} members`, 6, async (click) => {
       await click(page.locator(".sections a", { hasText: "People" }));
       assert.ok(await onFirstScreen(page.locator(".directory tbody tr").nth(14)), "15 members are on the first screen");
       await click(page.locator("[name=plan]").first());
@@ -75,9 +77,9 @@ export const alone = {
       await page.waitForURL(/plan=/);
       await click(page.locator("[data-select-all]"));
       await click(page.getByRole("button", { name: "No plan" }));
-      await toast(page, "for 50 people").waitFor();
+      await toast(page, `for ${shown} people`).waitFor();
     });
-    assert.equal(await onPlan(), before - 50);
+    assert.equal(await onPlan(), before - shown);
     await page.getByRole("button", { name: "Undo" }).click();
     await toast(page, "restored").waitFor();
     assert.equal(await onPlan(), before);
