@@ -180,6 +180,7 @@ pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
         Command::new(clocks.now_ms, format, submission.command.bytes.clone())
     };
     let commands: Vec<_> = batch.iter().map(stamped).collect();
+    let began = Instant::now();
     let mut answers = match inner.raft.client_write_many(commands).await {
         Ok(answers) => answers,
         Err(_) => return answer_all(batch, &Outcome::Unknown),
@@ -189,6 +190,7 @@ pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
         match answers.next().await {
             Some(Ok(Ok(written))) => {
                 let index = written.log_id.index;
+                inner.note_fresh(began);
                 submission.answer(Outcome::Applied {
                     index,
                     reply: written.response.0,

@@ -18,7 +18,8 @@ impl Node {
         if self.inner.peers.identity.cluster().is_none() {
             return Err(ReadError::NoCluster);
         }
-        let end = Instant::now() + deadline;
+        let began = Instant::now();
+        let end = began + deadline;
         let index = loop {
             let waiting = self.inner.barrier.read().clone();
             let round = async { Some(waiting?.index().await) };
@@ -35,6 +36,7 @@ impl Node {
         };
         self.wait_applied(index, end.saturating_duration_since(Instant::now()))
             .await?;
+        self.inner.note_fresh(began);
         Ok(index)
     }
 
@@ -49,6 +51,13 @@ impl Node {
 }
 
 impl Inner {
+    /// Records that this node has applied everything that was acknowledged before `at`. Reads and writes call this before they
+    /// respond, so that other clusters hear that this one serves as soon as any client has seen it.
+    pub(super) fn note_fresh(&self, at: Instant) {
+        let mut fresh_at = self.fresh_at.lock();
+        *fresh_at = (*fresh_at).max(Some(at));
+    }
+
     /// The read index, from the leader, wherever it is.
     pub(super) async fn read_index(&self) -> ReadIndex {
         match self.route() {

@@ -78,8 +78,7 @@ pub(super) async fn track_staleness(inner: Arc<Inner>) {
             tokio::time::timeout(SMALL_TIMEOUT, applied.wait_for(|applied| *applied >= index))
                 .await;
         if matches!(reached, Ok(Ok(_))) {
-            let mut fresh_at = inner.fresh_at.lock();
-            *fresh_at = (*fresh_at).max(Some(began));
+            inner.note_fresh(began);
         }
     }
 }

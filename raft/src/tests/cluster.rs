@@ -96,6 +96,26 @@ async fn service_goes_on_without_the_leader_and_nothing_acknowledged_is_lost() {
     }
 }
 
+/// A cluster announces that it serves once it has been fresh, which must not wait for the next probe.
+#[tokio::test(start_paused = true)]
+async fn a_node_is_fresh_when_it_has_answered_a_write_or_a_read() {
+    seed_this_thread(4);
+    let cluster = Cluster::new(3, Tuning::default()).await;
+    let leader = cluster.leader().await;
+    let node = &cluster.nodes[&leader];
+    for round in 0..10 {
+        tokio::time::sleep(Duration::from_millis(17)).await;
+        let began = tokio::time::Instant::now();
+        if round % 2 == 0 {
+            cluster.propose(leader, "desk=taken").await;
+        } else {
+            node.read_barrier(SOON).await.expect("it leads");
+        }
+        let age = node.staleness();
+        assert!(age.is_some_and(|age| age <= began.elapsed()), "{age:?}");
+    }
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_minority_neither_acknowledges_nor_answers_linearizable_reads() {
     seed_this_thread(4);
