@@ -14,22 +14,21 @@ use crate::{
     spaces, webhooks,
 };
 
+/// The router is constant and takes some milliseconds to build, so all nodes of a process share it.
 pub(crate) fn api() -> Router<Arc<App>> {
-    ROUTES_AND_DOCUMENT.0.clone()
+    static ROUTER: LazyLock<Router<Arc<App>>> = LazyLock::new(|| table().into());
+    ROUTER.clone()
 }
 
-/// The OpenAPI document, as JSON.
+/// The OpenAPI document, as JSON. It is built on first use, because that would be most of the work of a node's start.
 #[must_use]
 pub fn openapi_document() -> &'static str {
-    &ROUTES_AND_DOCUMENT.1
+    static DOCUMENT: LazyLock<String> = LazyLock::new(|| openapi::complete(table().into_openapi()));
+    &DOCUMENT
 }
 
-/// Both are constant and take some milliseconds to build, so all nodes of a process share them.
-static ROUTES_AND_DOCUMENT: LazyLock<(Router<Arc<App>>, String)> =
-    LazyLock::new(routes_and_document);
-
-fn routes_and_document() -> (Router<Arc<App>>, String) {
-    let (routes, document) = OpenApiRouter::with_openapi(openapi::base())
+fn table() -> OpenApiRouter<Arc<App>> {
+    OpenApiRouter::with_openapi(openapi::base())
         // Registering, signing in and out.
         .routes(routes!(accounts::sign_in::register))
         .routes(routes!(
@@ -259,6 +258,4 @@ fn routes_and_document() -> (Router<Arc<App>>, String) {
         // Documentation.
         .routes(routes!(docs::openapi))
         .routes(routes!(docs::problems))
-        .split_for_parts();
-    (routes, openapi::complete(document))
 }
