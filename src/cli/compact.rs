@@ -5,6 +5,7 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
+use anyhow::Context as _;
 use clap::Args;
 use indicatif::HumanBytes;
 use mesto_raft::{App as _, RestoreError};
@@ -27,6 +28,9 @@ pub(super) struct CompactArgs {
     /// The id of this node in the configuration; needed only if it names several
     #[arg(long, value_name = "N", env = "MESTO_NODE")]
     node: Option<u64>,
+    /// Also delete the emails that the node has written to files, and the old data that rejoins have set aside
+    #[arg(long)]
+    purge: bool,
 }
 
 pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
@@ -63,16 +67,56 @@ pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
         .spool
         .clone()
         .unwrap_or_else(|| data.join("mail"));
-    for folder in old_data(&data)
-        .chain([mail])
-        .filter(|it| disk_usage(it) > 0)
-    {
-        say(&format!(
-            "{} is not part of the store, and may hold erased data: remove it if you do not need it",
-            folder.display()
-        ));
+    let emails: Vec<PathBuf> = emails(&mail)
+        .chain(emails(&mail.join("bookings")))
+        .collect();
+    let mut copies: Vec<_> = old_data(&data)
+        .map(|folder| {
+            (
+                format!("the old data in {}", folder.display()),
+                vec![folder],
+            )
+        })
+        .collect();
+    if !emails.is_empty() {
+        copies.push((format!("the emails in {}", mail.display()), emails));
+    }
+    for (name, paths) in copies {
+        if args.purge {
+            paths.iter().try_for_each(|path| delete(path))?;
+            say(&format!("deleted {name}"));
+        } else {
+            say(&format!(
+                "{name} may name erased people; add --purge to delete that too"
+            ));
+        }
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// The emails in a folder, which the operator may use for other files too.
+fn emails(folder: &Path) -> impl Iterator<Item = PathBuf> + use<> {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    entries.map(|entry| entry.path()).filter(|path| {
+        path.is_file()
+            && path
+                .extension()
+                .is_some_and(|it| it == "eml" || it == "part")
+    })
+}
+
+fn delete(path: &Path) -> anyhow::Result<()> {
+    let deleted = if path.is_dir() {
+        fs::remove_dir_all(path)
+    } else {
+        fs::remove_file(path)
+    };
+    deleted.with_context(|| {
+        format!(
+            "the store is compacted, but {} cannot be deleted",
+            path.display()
+        )
+    })
 }
 
 /// The bytes that the readable files below a folder take on the disk.

@@ -35,7 +35,11 @@ pub(in crate::cli) fn old_data(data: &Path) -> impl Iterator<Item = PathBuf> {
         let place = std::path::absolute(&place).unwrap_or(place);
         let entries = place.parent().and_then(|it| fs::read_dir(it).ok());
         let paths = entries.into_iter().flatten().flatten().map(|it| it.path());
-        paths.filter(move |it| it.to_string_lossy().starts_with(&*place.to_string_lossy()))
+        paths.filter(move |path| {
+            let path = path.to_string_lossy();
+            let number = path.strip_prefix(&*place.to_string_lossy());
+            number.is_some_and(|it| it.parse::<u32>().is_ok())
+        })
     })
 }
 

@@ -337,3 +337,46 @@ async fn compacting_each_node_in_turn_keeps_every_booking_and_no_removed_title()
     cluster.converge().await;
     assert_eq!(cluster.active(3, anna).await.len(), count);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn compact_deletes_emails_and_old_data_only_with_purge_and_nothing_else() {
+    let mut cluster = Cluster::prepare(1, "");
+    cluster.spawn(1);
+    cluster.try_initialize().await.expect("it starts");
+    cluster.space("house", 1).await;
+    let people = cluster.people("crowd", 1).await;
+    let cell = cluster.cells("house", 5, &people[0].token).await.remove(0);
+    cluster
+        .book(1, &people[0], &cell, None)
+        .await
+        .expect("a response");
+    let data = cluster.data(1);
+    let has_email = || {
+        let all = files(&data.join("mail"));
+        all.iter()
+            .any(|it| it.extension().is_some_and(|it| it == "eml"))
+    };
+    cluster
+        .until("the confirmation is written", || async { has_email() })
+        .await;
+    cluster.terminate(1);
+    let old = [data.with_added_extension("old-1"), data.join("old-2")];
+    let foreign = [data.with_added_extension("old-photos"), data.join("mail")];
+    for folder in old.iter().chain(&foreign) {
+        fs::create_dir_all(folder).expect("our own folder");
+        fs::write(folder.join("file"), "text").expect("our own folder");
+    }
+    let kept = |folders: &[_]| {
+        let is_kept = |folder: &&std::path::PathBuf| folder.join("file").exists();
+        folders.iter().filter(is_kept).count()
+    };
+
+    let said = cluster.done(&["compact", "--node", "1"]);
+    assert_eq!(said.matches("--purge").count(), 3, "{said}");
+    assert_eq!((has_email(), kept(&old)), (true, 2));
+    cluster.done(&["compact", "--node", "1", "--purge"]);
+    assert_eq!((has_email(), kept(&old), kept(&foreign)), (false, 0, 2));
+    cluster.spawn(1);
+    cluster.ready().await;
+    assert_eq!(cluster.active(1, &people[0]).await.len(), 1);
+}
