@@ -13,7 +13,7 @@ jobs:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 60
+    timeout-minutes: 120
     # The binary needs a C library at least as new as the one that it was built with.
     container: rust:1.95-bookworm
     steps:
@@ -21,9 +21,10 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: rustup component add llvm-tools
       - run: scripts/package packages
       - name: Check that the tag names the version
-        run: test "v$(target/release/mesto --version | cut -d' ' -f2)" = "$GITHUB_REF_NAME"
+        run: test "v$(target/dist/mesto --version | cut -d' ' -f2)" = "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.runner }}
