@@ -1,11 +1,11 @@
 //! `mesto compact`: rewrites the store of a stopped node, without what was deleted.
 
-use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::{fs, io};
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
 use clap::Args;
 use indicatif::HumanBytes;
 use mesto_raft::{App as _, RestoreError};
@@ -62,61 +62,78 @@ pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
              node's last seconds: then run it for a moment, and compact it again"
         ));
     }
-    let mail = config
-        .mail
-        .spool
-        .clone()
-        .unwrap_or_else(|| data.join("mail"));
-    let emails: Vec<PathBuf> = emails(&mail)
-        .chain(emails(&mail.join("bookings")))
-        .collect();
-    let mut copies: Vec<_> = old_data(&data)
-        .map(|folder| {
-            (
-                format!("the old data in {}", folder.display()),
-                vec![folder],
-            )
-        })
-        .collect();
-    if !emails.is_empty() {
-        copies.push((format!("the emails in {}", mail.display()), emails));
-    }
-    for (name, paths) in copies {
-        if args.purge {
-            paths.iter().try_for_each(|path| delete(path))?;
-            say(&format!("deleted {name}"));
-        } else {
-            say(&format!(
-                "{name} may name erased people; add --purge to delete that too"
-            ));
-        }
-    }
+    let (mail, has_state) = (data.join("mail"), report.applied_index > 0);
+    let spool = config.mail.spool.as_ref().filter(|it| **it != mail);
+    let mut folders = spool.into_iter().chain([&mail]);
+    folders
+        .try_for_each(|folder| handle_emails(folder, args.purge))
+        .and_then(|()| handle_old_data(&data, args.purge, has_state))
+        .context("the store is compacted, but other files may name erased people")?;
     Ok(ExitCode::SUCCESS)
 }
 
-/// The emails in a folder, which the operator may use for other files too.
-fn emails(folder: &Path) -> impl Iterator<Item = PathBuf> + use<> {
-    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    entries.map(|entry| entry.path()).filter(|path| {
-        path.is_file()
-            && path
-                .extension()
-                .is_some_and(|it| it == "eml" || it == "part")
-    })
+/// Names or deletes the emails in a folder, which the operator may use for other files too.
+fn handle_emails(folder: &Path, purge: bool) -> anyhow::Result<()> {
+    let place = folder.display();
+    let mut emails = Vec::new();
+    for part in [folder, &folder.join("bookings")] {
+        let entries = unless_gone(fs::read_dir(part))
+            .with_context(|| format!("cannot list {}", part.display()))?;
+        for entry in entries.into_iter().flatten() {
+            emails.push(entry?.path());
+        }
+    }
+    emails.retain(|path| {
+        path.extension()
+            .is_some_and(|it| it == "eml" || it == "part")
+    });
+    if emails.is_empty() {
+        return Ok(());
+    }
+    if purge {
+        for email in emails {
+            unless_gone(fs::remove_file(&email))
+                .with_context(|| format!("cannot delete {}", email.display()))?;
+        }
+        say(&format!("deleted the emails in {place}"));
+    } else {
+        say(&format!(
+            "the emails in {place} may name erased people; --purge deletes them"
+        ));
+    }
+    Ok(())
 }
 
-fn delete(path: &Path) -> anyhow::Result<()> {
-    let deleted = if path.is_dir() {
-        fs::remove_dir_all(path)
-    } else {
-        fs::remove_file(path)
-    };
-    deleted.with_context(|| {
-        format!(
-            "the store is compacted, but {} cannot be deleted",
-            path.display()
-        )
-    })
+/// Names or deletes the old data of rejoins. Until the node has a state again, that is this machine's only copy.
+fn handle_old_data(data: &Path, purge: bool, has_state: bool) -> anyhow::Result<()> {
+    for folder in old_data(data) {
+        let place = folder.display();
+        if !purge {
+            say(&format!(
+                "the old data in {place} may name erased people; --purge deletes it"
+            ));
+            continue;
+        }
+        ensure!(
+            has_state,
+            "{place} is kept, because the new store is empty; start the node and let it catch up first"
+        );
+        ensure!(
+            !folder.is_symlink(),
+            "{place} is a link; delete it and its target yourself"
+        );
+        fs::remove_dir_all(&folder).with_context(|| format!("cannot delete {place}"))?;
+        say(&format!("deleted the old data in {place}"));
+    }
+    Ok(())
+}
+
+/// Ignores a missing file: another program may pick an email up at any time.
+fn unless_gone<T>(result: io::Result<T>) -> io::Result<Option<T>> {
+    match result {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        result => result.map(Some),
+    }
 }
 
 /// The bytes that the readable files below a folder take on the disk.

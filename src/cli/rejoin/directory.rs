@@ -30,17 +30,15 @@ pub(super) struct Directory {
 
 /// The folders of old data that rejoins have left beside a data directory, or inside it.
 pub(in crate::cli) fn old_data(data: &Path) -> impl Iterator<Item = PathBuf> {
-    let places = [data.with_added_extension(OLD_PREFIX), data.join(OLD_PREFIX)];
-    places.into_iter().flat_map(|place| {
-        let place = std::path::absolute(&place).unwrap_or(place);
-        let entries = place.parent().and_then(|it| fs::read_dir(it).ok());
-        let paths = entries.into_iter().flatten().flatten().map(|it| it.path());
-        paths.filter(move |path| {
-            let path = path.to_string_lossy();
-            let number = path.strip_prefix(&*place.to_string_lossy());
-            number.is_some_and(|it| it.parse::<u32>().is_ok())
-        })
-    })
+    // A higher number is more likely the date of an operator's own copy.
+    let all = (1..1_000).flat_map(|number| places(data, number));
+    all.filter(|place| place.is_dir())
+}
+
+/// The places for the `number`th folder of old data: beside the directory, and inside it.
+fn places(data: &Path, number: u32) -> [PathBuf; 2] {
+    let name = format!("{OLD_PREFIX}{number}");
+    [data.with_added_extension(&name), data.join(name)]
 }
 
 /// An empty store.
@@ -107,15 +105,13 @@ impl Directory {
         }
     }
 
-    /// The places for the `number`th folder of old data: beside the directory, and inside it.
-    fn places(&self, number: u32) -> [PathBuf; 2] {
-        let name = format!("{OLD_PREFIX}{number}");
-        [self.path.with_added_extension(&name), self.path.join(name)]
-    }
-
     /// The first number that no folder of old data has.
     pub(super) fn next_number(&self) -> u32 {
-        let is_free = |number: &u32| !self.places(*number).iter().any(|place| place.exists());
+        let is_free = |number: &u32| {
+            !places(&self.path, *number)
+                .iter()
+                .any(|place| place.exists())
+        };
         (1..u32::MAX).find(is_free).unwrap_or(u32::MAX)
     }
 
@@ -125,7 +121,7 @@ impl Directory {
             return Ok(None);
         }
         let old = self.entries(&self.path)?;
-        let [beside, inside] = self.places(self.next_number());
+        let [beside, inside] = places(&self.path, self.next_number());
         let aside = match old.first() {
             None => None,
             // The folder above may be read-only, or on another file system.
@@ -196,7 +192,7 @@ mod tests {
             let directory = Directory::open(path.clone(), kept).expect("it is not in use");
             let new = directory.create_store().expect("a store");
             let aside = directory.replace_with(&new.path).expect("it is moved");
-            assert_eq!(aside.as_ref(), Some(&directory.places(1)[place]));
+            assert_eq!(aside.as_ref(), Some(&places(&directory.path, 1)[place]));
             assert_eq!(directory.unused_store().map(|it| it.id), Some(new.id));
             drop(directory);
             let id_of = |path| Store::open(path).expect("it is whole").id;

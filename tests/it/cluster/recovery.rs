@@ -342,6 +342,18 @@ async fn compacting_each_node_in_turn_keeps_every_booking_and_no_removed_title()
 async fn compact_deletes_emails_and_old_data_only_with_purge_and_nothing_else() {
     let mut cluster = Cluster::prepare(1, "");
     cluster.spawn(1);
+    cluster.try_answering(1, "/livez").await.expect("it starts");
+    cluster.terminate(1);
+    let only_copy = cluster.data(1).with_added_extension("old-1");
+    fs::create_dir(&only_copy).expect("our own folder");
+    let refused = cluster.try_done(&["compact", "--node", "1", "--purge"]);
+    let refused = refused.expect_err("the store is empty").to_string();
+    assert!(
+        refused.contains("catch up") && only_copy.exists(),
+        "{refused}"
+    );
+
+    cluster.spawn(1);
     cluster.try_initialize().await.expect("it starts");
     cluster.space("house", 1).await;
     let people = cluster.people("crowd", 1).await;
@@ -361,7 +373,7 @@ async fn compact_deletes_emails_and_old_data_only_with_purge_and_nothing_else() 
         .await;
     cluster.terminate(1);
     let old = [data.with_added_extension("old-1"), data.join("old-2")];
-    let foreign = [data.with_added_extension("old-photos"), data.join("mail")];
+    let foreign = [data.with_added_extension("old-20260301"), data.join("mail")];
     for folder in old.iter().chain(&foreign) {
         fs::create_dir_all(folder).expect("our own folder");
         fs::write(folder.join("file"), "text").expect("our own folder");
