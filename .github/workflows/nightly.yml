@@ -30,6 +30,16 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
       - run: .ci/run --long
 
+  # The only run of scripts/dist before a release.
+  container:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: docker build --file packaging/docker/Dockerfile .
+
   advisories:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
