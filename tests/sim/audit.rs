@@ -90,6 +90,7 @@ const DESK: u8 = 0x14;
 const WAIT: u8 = 0x2c;
 const WAIT_OF_SPACE: u8 = 0x2d;
 const WAIT_OF_USER: u8 = 0x2e;
+const PENDING_WORK: u8 = 0x2f;
 
 /// Compares the nodes' states byte by byte, and audits one of them.
 pub(crate) fn audit(world: &World) {
@@ -239,6 +240,8 @@ struct Stored {
     meetings: Meetings,
     counts: BTreeMap<Place, Counts>,
     timers: Timers,
+    /// The ids of the work that is left to the next entry.
+    pending_work: Vec<u64>,
     waits: Waits,
     reminders: Reminders,
     ruled_zones: BTreeSet<ZoneId>,
@@ -321,6 +324,7 @@ impl Stored {
                     self.guests.timers.insert([number(1), number(10)]);
                 }
             }
+            PENDING_WORK if key[1] == 0 => self.pending_work.push(number(2)),
             BOOKING_INFO => {
                 let booking = BookingId::from_number(number(9));
                 self.guests.infos.insert(booking, codec::decode(value)?);
@@ -410,8 +414,14 @@ impl Stored {
         )?;
         let waits = &self.waits.waits;
         let told = (&self.ledger.head, &self.ledger.records[..]);
-        self.timers
-            .check(&self.bookings, waits, &self.reminders, told, now_ms)
+        self.timers.check(
+            &self.bookings,
+            waits,
+            &self.reminders,
+            &self.pending_work,
+            told,
+            now_ms,
+        )
     }
 
     /// From when on people must be reminded: since they were told that it is noted.

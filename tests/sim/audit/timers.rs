@@ -1,6 +1,7 @@
 //! Audits timers and check-ins: a no-show holds no desk, and nobody else loses one.
 //!
-//! Everything that is due by the stamp of an entry is done in it, or in those after it if it is a lot; here it never is.
+//! Everything that is due by the stamp of an entry is done in that entry. Work that an entry leaves to the next one, such as retrying
+//! the waitlist after a team's allowance has changed, has a timer that is due at once.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,6 +22,7 @@ use crate::audit::{
 const NO_SHOW: u8 = 1;
 const HOLD_EXPIRES: u8 = 2;
 const WAIT_ENDS: u8 = 3;
+const PENDING_WORK: u8 = 4;
 const REMINDER: u8 = 5;
 const REMINDED: u8 = 6;
 const SWEEP_REPLIES: u8 = 32;
@@ -40,16 +42,18 @@ impl Timers {
     }
 
     /// There is a timer for each booking to which somebody must come yet, for each that is held, pending or to be reminded of, for each
-    /// start to come that somebody was reminded of, and for each who waits, and no other; none is overdue.
+    /// start to come that somebody was reminded of, for each who waits, and for each record of pending work, and no other; none is overdue.
     pub(crate) fn check(
         &self,
         bookings: &BTreeMap<BookingId, Booking>,
         waits: &BTreeMap<WaitId, Wait>,
         reminders: &Reminders,
+        pending_work: &[u64],
         (head, records): (&Head, &[Record]),
         now_ms: u64,
     ) -> Result<(), String> {
-        let mut wanted = BTreeSet::new();
+        let mut wanted =
+            BTreeSet::from_iter(pending_work.iter().map(|id| (now_ms, PENDING_WORK, *id)));
         let (mut device_used_at, mut came_at_device) = (None, BTreeSet::new());
         for Record { event, .. } in records {
             match event.kind {
@@ -94,18 +98,20 @@ impl Timers {
         let others = [&others[..], &charges::TIMERS, &meetings::TIMERS].concat();
         wanted.extend(self.0.iter().filter(|(_, kind, _)| others.contains(kind)));
         if wanted != self.0 {
-            return Err("the timers are not what the bookings ask for".to_owned());
+            let missing = Vec::from_iter(wanted.difference(&self.0));
+            let extra = Vec::from_iter(self.0.difference(&wanted));
+            return Err(format!(
+                "at {now_ms}, the timers (due, kind, id) {missing:?} are missing and {extra:?} belong to nothing"
+            ));
         }
         let first = self.0.first().map(|(due, ..)| *due);
         if head.next_due.map(Instant::as_ms) != first {
             return Err("the head does not know which timer is due first".to_owned());
         }
-        // The index of staff is filled in steps, each of which is due at once.
-        match self
-            .0
-            .iter()
-            .find(|it| (it.0, it.1) != (now_ms, meetings::INDEX_STAFF))
-        {
+        // Pending work and the index of staff are done in steps, each of which is due at once.
+        let is_step =
+            |due, kind| due == now_ms && [PENDING_WORK, meetings::INDEX_STAFF].contains(&kind);
+        match self.0.iter().find(|it| !is_step(it.0, it.1)) {
             Some(&(due, ..)) if due <= now_ms => {
                 Err(format!("at {now_ms} something due at {due} waits"))
             }
