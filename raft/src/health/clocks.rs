@@ -7,6 +7,9 @@
 //! An even number of clocks has two medians; with one node of three down, that is all there is. The better one is the clock
 //! that a majority has confirmed since it last jumped, then one that is not behind the cluster's time, then the earlier one.
 //! The later one is stamped only if it is the confirmed one, because a time that is behind can still be corrected.
+//!
+//! Reads and background tasks need the right time too, and a clock can jump after they have begun. They take it from
+//! [`Clocks::corrected_ms`], which also works on a node that hears only a minority, such as a follower that reaches only its leader.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -47,6 +50,8 @@ pub(crate) struct Clocks {
     has_jumped: bool,
     /// `None` for a node whose build does not report its clock.
     others: BTreeMap<NodeId, (Instant, Option<Reading>)>,
+    /// The median at the last comparison that included a majority or another node's clock.
+    reference: Option<(Instant, u64)>,
 }
 
 impl Clocks {
@@ -61,6 +66,7 @@ impl Clocks {
             own: (Instant::now(), reading),
             has_jumped: false,
             others: BTreeMap::new(),
+            reference: None,
         }
     }
 
@@ -98,6 +104,19 @@ impl Clocks {
         std::mem::take(&mut self.has_jumped)
     }
 
+    /// The median clock's time now, if it was determined recently.
+    pub(crate) fn reference_ms(&self) -> Option<u64> {
+        let (at, median_ms) = self.reference?;
+        let age = at.elapsed();
+        (age <= READING_LIFE).then(|| plus(median_ms, age))
+    }
+
+    /// Returns `clock_ms`, a reading of this node's clock, or the median clock's time if the two are too far apart.
+    pub(crate) fn corrected_ms(&self, clock_ms: u64) -> u64 {
+        let is_far = |median_ms: &u64| clock_ms.abs_diff(*median_ms) > self.max_skew_ms;
+        self.reference_ms().filter(is_far).unwrap_or(clock_ms)
+    }
+
     /// Compares this node's clock with the voters'. `None` while too few of them have answered.
     pub(crate) fn compare(
         &mut self,
@@ -116,13 +135,23 @@ impl Clocks {
         });
         let answers: Vec<Option<Reading>> = answers.collect();
         let is_majority = |count: usize| count * 2 > voters.len();
-        if !is_majority(answers.len()) {
-            return None;
+        let has_majority = is_majority(answers.len());
+        let mut readings: Vec<Reading> = answers.iter().flatten().copied().collect();
+        if !has_majority {
+            let is_voter = voters.contains(&self.node);
+            if answers.len() == usize::from(is_voter) {
+                return None;
+            }
+            // A single voter's clock must not overrule a read-only member's.
+            readings.extend((!is_voter).then_some(own));
         }
-        let mut readings: Vec<Reading> = answers.into_iter().flatten().collect();
         let (median_ms, safe_ms) = self
             .median(&mut readings, cluster_ms)
             .unwrap_or((clock_ms, clock_ms));
+        self.reference = Some((Instant::now(), median_ms));
+        if !has_majority {
+            return None;
+        }
         let is_near = |other_ms: u64| clock_ms.abs_diff(other_ms) <= self.max_skew_ms;
         let is_skewed = !is_near(median_ms);
         let agreeing = readings.iter().filter(|other| is_near(other.clock_ms));
@@ -160,11 +189,14 @@ impl Clocks {
 
 /// Estimates a clock's current time, assuming that it has not jumped since the reading.
 fn carried_forward((at, reading): (Instant, Reading)) -> Reading {
-    let elapsed_ms = u64::try_from(at.elapsed().as_millis()).unwrap_or(u64::MAX);
     Reading {
-        clock_ms: reading.clock_ms.saturating_add(elapsed_ms),
+        clock_ms: plus(reading.clock_ms, at.elapsed()),
         ..reading
     }
+}
+
+fn plus(clock_ms: u64, elapsed: Duration) -> u64 {
+    clock_ms.saturating_add(u64::try_from(elapsed.as_millis()).unwrap_or(u64::MAX))
 }
 
 #[cfg(test)]
@@ -228,6 +260,36 @@ mod tests {
                 .map(|found| found.is_skewed)
         };
         assert_eq!([NOW, 0].map(is_blamed), [Some(true), Some(false)]);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_clock_is_corrected_by_a_minority_until_that_falls_silent() {
+        let voters = [1, 2, 3, 4, 5];
+        let corrected = |node, own_ms, other: (u64, bool)| {
+            let mut clocks = Clocks::new(node, 5_000, own_ms);
+            assert_eq!(clocks.compare(own_ms, &voters, 0), None);
+            assert_eq!(clocks.reference_ms(), None, "nobody was heard");
+            let (clock_ms, confirmed) = other;
+            let reading = Reading {
+                clock_ms,
+                confirmed,
+            };
+            clocks.record(2, Instant::now(), Some(reading));
+            assert_eq!(clocks.compare(own_ms, &voters, 0), None);
+            (clocks.corrected_ms(own_ms), clocks)
+        };
+        // Node 9 is a read-only member.
+        for node in [1, 9] {
+            assert_eq!(corrected(node, NOW + 5_000, (NOW, true)).0, NOW + 5_000);
+            assert_eq!(corrected(node, NOW - MINUTE, (NOW, true)).0, NOW);
+            assert_eq!(corrected(node, NOW + MINUTE, (NOW, false)).0, NOW);
+            assert_eq!(corrected(node, NOW, (NOW + MINUTE, false)).0, NOW);
+        }
+        let (_, clocks) = corrected(1, NOW, (NOW, true));
+        tokio::time::advance(READING_LIFE).await;
+        assert_eq!(clocks.corrected_ms(NOW + MINUTE), NOW + 5_000);
+        tokio::time::advance(Duration::from_millis(1)).await;
+        assert_eq!(clocks.corrected_ms(NOW + MINUTE), NOW + MINUTE);
     }
 
     #[tokio::test(start_paused = true)]

@@ -139,6 +139,12 @@ impl Node {
         self.inner.monitor.skew_ms.load(Ordering::Relaxed)
     }
 
+    /// Returns `clock_ms`, a reading of this node's clock, or the voters' time if that clock is wrong. After a
+    /// [read barrier](Node::read_barrier), the clock has been compared with another.
+    pub fn corrected_ms(&self, clock_ms: u64) -> u64 {
+        self.inner.monitor.clocks.lock().corrected_ms(clock_ms)
+    }
+
     /// Whether this node is in step with a majority and has no problem that keeps it from serving.
     pub fn is_ready(&self) -> bool {
         let grace_period = self.inner.monitor.grace_period;
@@ -179,6 +185,23 @@ impl Inner {
             self.monitor.poll_now.notify_one();
             tokio::time::sleep(RETRY_PAUSE).await;
         }
+    }
+
+    /// Waits until this node's clock has recently been compared with another. Returns `false` if `end` comes first.
+    pub(super) async fn await_reference_clock(&self, end: Instant) -> bool {
+        let has_reference = || self.monitor.clocks.lock().reference_ms().is_some();
+        while !has_reference() {
+            self.compare_clocks();
+            if has_reference() {
+                break;
+            }
+            if Instant::now() + RETRY_PAUSE >= end {
+                return false;
+            }
+            self.monitor.poll_now.notify_one();
+            tokio::time::sleep(RETRY_PAUSE).await;
+        }
+        true
     }
 }
 

@@ -37,6 +37,10 @@ impl Node {
         self.wait_applied(index, end.saturating_duration_since(Instant::now()))
             .await?;
         self.inner.note_fresh(began);
+        // A node that has just started or reconnected can reach its leader before it has heard any other clock.
+        if !self.inner.await_reference_clock(end).await {
+            return Err(ReadError::NoLeader);
+        }
         Ok(index)
     }
 

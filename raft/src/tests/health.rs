@@ -96,6 +96,46 @@ async fn a_node_that_starts_with_a_wrong_clock_leaves_leading_to_the_only_other(
     }
 }
 
+/// Asserts that a node whose clock is off by `offset_ms` would read by the right time.
+fn assert_clock_is_corrected(cluster: &Cluster, id: NodeId, offset_ms: i64) {
+    let corrected_ms = cluster.nodes[&id].corrected_ms(NOW_MS.saturating_add_signed(offset_ms));
+    let off_ms = corrected_ms.abs_diff(NOW_MS);
+    assert!(off_ms <= 5_000, "node {id} is {off_ms} ms off");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_clock_that_jumps_during_a_read_is_corrected() {
+    let (cluster, leader, [follower, _]) = three(68).await;
+    for (id, offset_ms) in [leader, follower].into_iter().cycle().zip(OFFSETS_MS) {
+        let node = &cluster.nodes[&id];
+        node.read_barrier(A_WHILE).await.expect("it serves");
+        assert_clock_is_corrected(&cluster, id, offset_ms);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_follower_that_starts_with_a_wrong_clock_and_reaches_only_its_leader_reads_by_the_right_time()
+ {
+    seed_this_thread(69);
+    let mut cluster = Cluster::new(5, Tuning::default()).await;
+    cluster.clock.set(NOW_MS);
+    sleep(Duration::from_secs(1)).await;
+    let leader = cluster.leader().await;
+    let wrong = cluster.any_but(leader);
+    for offset_ms in OFFSETS_MS {
+        cluster.kill(wrong).await;
+        cluster.offset_clock(wrong, offset_ms);
+        cluster.cut(wrong, true);
+        cluster.start(wrong).await;
+        // Its questions for the others' clocks are lost, and time out only after the read has reached the leader.
+        sleep(Duration::from_millis(10)).await;
+        cluster.cut_from(wrong, &[leader], false);
+        let node = &cluster.nodes[&wrong];
+        node.read_barrier(A_WHILE).await.expect("it serves");
+        assert_clock_is_corrected(&cluster, wrong, offset_ms);
+    }
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_wrong_clock_with_the_longest_log_does_not_stop_the_cluster() {
     let (mut cluster, leader, [wrong, right]) = three(70).await;
