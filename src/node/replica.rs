@@ -142,6 +142,10 @@ impl Replica for ClusterReplica {
         self.node.staleness()
     }
 
+    fn corrected_ms(&self, clock_ms: u64) -> u64 {
+        self.node.corrected_ms(clock_ms)
+    }
+
     fn leads(&self) -> bool {
         // A node that refuses clients must not run leader tasks, such as sending email.
         self.node.vitals().leads && self.refuses_clients().is_none()

@@ -267,9 +267,10 @@ impl Service {
         *self.operator_tokens.write() = tokens.into_iter().map(token_digest).collect();
     }
 
+    /// The time by this node's clock, or by the other nodes' while that clock is wrong.
     #[must_use]
     pub fn now_ms(&self) -> u64 {
-        self.clock.now_ms()
+        self.replica.corrected_ms(self.clock.now_ms())
     }
 }
 

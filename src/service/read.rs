@@ -10,7 +10,7 @@
 //! for a caller who must still verify their address. Only a cache can bypass that store, so each one asks [`ReadView::is_stranger`]
 //! before it returns an entry.
 //!
-//! For display, the time is the later of the replicated time and this node's clock, so a slot that has started by either is not
+//! For display, the time is the later of the replicated time and [`Service::now_ms`], so a slot that has started by either is not
 //! offered. Decisions use only the replicated time.
 
 use std::time::Duration;
@@ -239,7 +239,7 @@ impl Service {
         &self,
         reader: impl FnOnce(&ReadView<'_>) -> T,
     ) -> Result<Indexed<T>, Failure> {
-        let (clock_ms, format) = (self.clock.now_ms(), self.replica.format());
+        let (clock_ms, format) = (self.now_ms(), self.replica.format());
         let mut reader = Some(reader);
         let mut indexed = None;
         self.replica

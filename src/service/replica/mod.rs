@@ -61,6 +61,11 @@ pub trait Replica: Send + Sync + 'static {
     /// How old this node's state may be at most; `None` where the node cannot vouch for any bound.
     fn staleness(&self) -> Option<Duration>;
 
+    /// Returns `clock_ms`, a reading of this node's clock, or the other nodes' time if they show that clock to be wrong.
+    fn corrected_ms(&self, clock_ms: u64) -> u64 {
+        clock_ms
+    }
+
     /// The cluster as this node sees it.
     fn cluster(&self) -> ClusterView;
 

@@ -48,6 +48,8 @@ struct Behind {
     /// The commands that enter the log just ahead of the next proposal.
     overtaking: Mutex<Vec<Command>>,
     unseen: AtomicUsize,
+    /// The time by the other nodes' clocks, if they show this node's to be wrong.
+    right_ms: Mutex<Option<u64>>,
 }
 
 impl Behind {
@@ -176,6 +178,10 @@ impl Replica for Behind {
         None
     }
 
+    fn corrected_ms(&self, clock_ms: u64) -> u64 {
+        self.right_ms.lock().unwrap_or(clock_ms)
+    }
+
     fn cluster(&self) -> ClusterView {
         self.own.cluster()
     }
@@ -193,6 +199,7 @@ fn app() -> (Fixture, Arc<Behind>) {
         proposals_left: AtomicUsize::new(usize::MAX),
         overtaking: Mutex::default(),
         unseen: AtomicUsize::new(0),
+        right_ms: Mutex::default(),
     });
     (
         seen_from(Arc::clone(&behind) as _, leader, clock, 2),
@@ -252,6 +259,19 @@ async fn a_session_that_this_node_has_not_heard_of_yet_is_good() {
     assert_eq!(me.status, StatusCode::OK, "{me:?}");
     let stale = "/api/v1/spaces?consistency=local&max_staleness_ms=60000";
     app.send(get(stale)).await.is_problem(503, "too_stale");
+}
+
+#[tokio::test]
+async fn a_node_whose_clock_is_wrong_reads_by_the_time_of_the_others() {
+    let (app, behind) = app();
+    app.create_space().await;
+    let token = app.member("anna@example.com").await;
+    let day = || get("/api/v1/spaces/nevsky/availability?date=2026-03-03").token(&token);
+    let before = app.send(day()).await;
+    assert_eq!(before.status, StatusCode::OK, "{before:?}");
+    *behind.right_ms.lock() = Some(START_MS);
+    app.clock.advance_ms(365 * 86_400_000);
+    assert_eq!(app.send(day()).await.body, before.body);
 }
 
 #[tokio::test]
