@@ -142,8 +142,9 @@ impl Clocks {
             if answers.len() == usize::from(is_voter) {
                 return None;
             }
-            // A single voter's clock must not overrule a read-only member's.
-            readings.extend((!is_voter).then_some(own));
+            // A minority overrules this node's clock only with clocks that a majority has confirmed.
+            readings.retain(|reading| reading.confirmed);
+            readings.extend((!is_voter || !own.confirmed).then_some(own));
         }
         let (median_ms, safe_ms) = self
             .median(&mut readings, cluster_ms)
@@ -282,7 +283,8 @@ mod tests {
         for node in [1, 9] {
             assert_eq!(corrected(node, NOW + 5_000, (NOW, true)).0, NOW + 5_000);
             assert_eq!(corrected(node, NOW - MINUTE, (NOW, true)).0, NOW);
-            assert_eq!(corrected(node, NOW + MINUTE, (NOW, false)).0, NOW);
+            assert_eq!(corrected(node, NOW + MINUTE, (NOW, true)).0, NOW);
+            assert_eq!(corrected(node, NOW, (NOW - MINUTE, false)).0, NOW);
             assert_eq!(corrected(node, NOW, (NOW + MINUTE, false)).0, NOW);
         }
         let (_, clocks) = corrected(1, NOW, (NOW, true));
