@@ -5,11 +5,11 @@ use std::time::Duration;
 use mesto_storage::MemoryDisk;
 
 use super::harness::{Cluster, place, snapshots_every};
-use super::read_only::{assert_refused, upgraded};
+use super::read_only::{assert_refused, upgraded, upgraded_of_size};
 use crate::node::Tuning;
 use crate::peer::join::{JoinAnswer, JoinRequest};
 use crate::runtime::seed_this_thread;
-use crate::{ControlError, JoinToken, Newcomer, NodeId, StorageId};
+use crate::{ControlError, JoinToken, Newcomer, NodeId, Rejoin, StorageId};
 
 const MINUTE: Duration = Duration::from_secs(60);
 
@@ -26,6 +26,16 @@ async fn join(
     at: NodeId,
     disk: u128,
 ) -> Result<NodeId, ControlError> {
+    join_or_rejoin(cluster, through, token, (at, disk), None).await
+}
+
+async fn join_or_rejoin(
+    cluster: &Cluster,
+    through: NodeId,
+    token: &JoinToken,
+    (at, disk): (NodeId, u128),
+    rejoin: Option<Rejoin>,
+) -> Result<NodeId, ControlError> {
     let request = JoinRequest {
         secret: token.secret,
         newcomer: Newcomer {
@@ -33,7 +43,7 @@ async fn join(
             http: place(at).http,
             storage: StorageId(disk),
             formats: 6..=7,
-            rejoin: None,
+            rejoin,
         },
     };
     let receiver = cluster.nodes[&through].join_receiver(|| Ok(String::new()));
@@ -106,6 +116,30 @@ async fn a_refusal_spends_nothing_and_ids_are_never_reused() {
     cluster.clock.set(61_000);
     tokio::time::sleep(Duration::from_secs(2)).await;
     assert_refused(join(&cluster, 1, &late, 6, 60).await, "token has expired");
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_expired_token_removes_nobody_through_a_follower_whose_clock_is_behind() {
+    seed_this_thread(65);
+    let cluster = upgraded_of_size(5, Tuning::default()).await;
+    let leader = cluster.leader().await;
+    let token = token(&cluster, leader).await;
+    let others = Vec::from_iter((1..=5).filter(|id| *id != leader));
+    let (behind, replaced) = (others[0], others[1]);
+    cluster.cut_from(behind, &others, true);
+    tokio::time::sleep(Duration::from_secs(6)).await;
+    cluster.clock.set(600_000);
+    cluster.offset_clock(behind, -600_000);
+    tokio::time::sleep(Duration::from_secs(3)).await;
+    assert_eq!(cluster.leader().await, leader);
+
+    let rejoin = Rejoin {
+        read_only: false,
+        member_of: None,
+    };
+    let answer = join_or_rejoin(&cluster, behind, &token, (replaced, 40), Some(rejoin)).await;
+    assert_refused(answer, "token has expired");
+    assert_eq!(cluster.nodes[&leader].voters(), [(1..=5).collect()]);
 }
 
 #[tokio::test(start_paused = true)]

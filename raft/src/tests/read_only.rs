@@ -8,12 +8,16 @@ use crate::node::Tuning;
 use crate::runtime::seed_this_thread;
 
 pub(super) async fn upgraded(tuning: Tuning) -> Cluster {
+    upgraded_of_size(3, tuning).await
+}
+
+pub(super) async fn upgraded_of_size(size: u64, tuning: Tuning) -> Cluster {
     let mut cluster = Cluster::empty(tuning);
     cluster.app = NEW;
-    for id in 1..=3 {
+    for id in 1..=size {
         cluster.start(id).await;
     }
-    let members = (1..=3).map(|id| (id, place(id))).collect();
+    let members = (1..=size).map(|id| (id, place(id))).collect();
     let initialized = cluster.nodes[&1].initialize(members).await;
     initialized.expect("a first bootstrap");
     cluster.leader().await;

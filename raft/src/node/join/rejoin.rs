@@ -36,7 +36,7 @@ impl Node {
             hash_secret(&key, secret),
             inner.progress.record.lock().clone(),
         );
-        let now_ms = inner.monitor.read_clock().clock_ms;
+        let now_ms = self.corrected_ms(inner.monitor.now_ms());
         let token = record
             .admissions
             .token(hash)
