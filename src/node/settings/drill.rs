@@ -22,6 +22,8 @@ const DAY_MS: u64 = 24 * 60 * MINUTE_MS;
 const EARLY_WRITE_MS: u64 = 10 * MINUTE_MS;
 /// How far the clocks of the two clusters are taken to differ.
 const SKEW_MS: u64 = 2_000;
+/// A longer time between two checks is a step of the clock, or a pause in which the node looked for nothing.
+const CLOCK_STEP_MS: u64 = 60 * MINUTE_MS;
 const LOOK_INTERVAL: Duration = Duration::from_secs(2);
 /// The interval doubles up to this for a bucket, where each request costs money.
 const BUCKET_INTERVAL_MAX: Duration = Duration::from_secs(3_600);
@@ -83,8 +85,11 @@ impl AncestorSigns {
         }
     }
 
-    fn note_time(&mut self, now_ms: u64) {
-        let since_ms = self.quiet_since_ms.unwrap_or(now_ms);
+    /// `checked_ms` is the time of the previous call, if this process made one. A step of the clock begins the quiet day again.
+    fn note_time(&mut self, checked_ms: Option<u64>, now_ms: u64) {
+        let has_stepped = checked_ms.is_some_and(|it| it.abs_diff(now_ms) > CLOCK_STEP_MS);
+        let since_ms = self.quiet_since_ms.filter(|_| !has_stepped);
+        let since_ms = since_ms.unwrap_or(now_ms);
         self.quiet_since_ms = (!self.is_alive(now_ms)).then_some(since_ms);
         self.is_gone |= self.quiet_since_ms.is_some() && now_ms.saturating_sub(since_ms) >= DAY_MS;
     }
@@ -143,7 +148,7 @@ impl Drill {
     /// Keeps looking for signs of life. To be started once the node has asked the old cluster's addresses.
     pub(in crate::node) async fn watch(self: Arc<Self>, settings: Arc<LiveSettings>) {
         let (mut look_at, mut bucket_interval) = (Instant::now(), BUCKET_INTERVAL_MIN);
-        let mut was_paused = false;
+        let (mut was_paused, mut checked_ms) = (false, None);
         loop {
             let current = settings.current();
             let is_gone = self.notes.lock().ancestor.is_gone;
@@ -173,7 +178,9 @@ impl Drill {
                         signs.note_archive(&ancestor, end, SystemClock.now_ms(), next_look);
                     }
                 }
-                self.notes.lock().ancestor.note_time(SystemClock.now_ms());
+                let now_ms = SystemClock.now_ms();
+                let before_ms = checked_ms.replace(now_ms);
+                self.notes.lock().ancestor.note_time(before_ms, now_ms);
                 self.has_looked.store(true, Ordering::Relaxed);
             }
             let current = settings.current();
@@ -240,12 +247,26 @@ mod tests {
     #[test]
     fn a_day_without_a_sign_ends_the_doubt() {
         let mut signs = AncestorSigns::default();
-        signs.note_time(NOW_MS);
+        signs.note_time(None, NOW_MS);
         signs.note_serving(NOW_MS + DAY_MS - 1);
-        signs.note_time(NOW_MS + DAY_MS);
-        signs.note_time(NOW_MS + 2 * DAY_MS);
+        signs.note_time(None, NOW_MS + DAY_MS);
+        signs.note_time(None, NOW_MS + 2 * DAY_MS);
         assert!(!signs.is_gone);
-        signs.note_time(NOW_MS + 3 * DAY_MS);
+        signs.note_time(None, NOW_MS + 3 * DAY_MS);
+        assert!(signs.is_gone);
+    }
+
+    #[test]
+    fn a_step_of_the_clock_is_not_a_quiet_day() {
+        let mut signs = AncestorSigns::default();
+        signs.note_time(None, NOW_MS);
+        let mut now_ms = NOW_MS + 2 * DAY_MS;
+        signs.note_time(Some(NOW_MS), now_ms);
+        for _ in 0..DAY_MS / CLOCK_STEP_MS {
+            assert!(!signs.is_gone);
+            signs.note_time(Some(now_ms), now_ms + CLOCK_STEP_MS);
+            now_ms += CLOCK_STEP_MS;
+        }
         assert!(signs.is_gone);
     }
 }
