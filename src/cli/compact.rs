@@ -39,6 +39,11 @@ pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
         Ok(node) => config.data_dir(node),
         Err(code) => return Ok(code),
     };
+    ensure!(
+        data.join("db").try_exists().unwrap_or(true),
+        "{} is not a node's data directory: it has no folder `db`",
+        data.display()
+    );
     let before = HumanBytes(disk_usage(&data));
     let report = mesto_raft::compact(&data, &BookingApp.formats()).map_err(|error| {
         let advice = match &error {
@@ -58,8 +63,8 @@ pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
     ));
     if let Some((first, last)) = report.log {
         say(&format!(
-            "log entries {first} to {last} were not applied yet, and are kept. That matters only if somebody was erased in the \
-             node's last seconds: then run it for a moment, and compact it again"
+            "log entries {first} to {last} were not applied yet, and are kept. They hold the changes of the node's last seconds, \
+             so they can name only people who were active or erased then"
         ));
     }
     let (mail, has_state) = (data.join("mail"), report.applied_index > 0);
@@ -69,6 +74,11 @@ pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
         .try_for_each(|folder| handle_emails(folder, args.purge))
         .and_then(|()| handle_old_data(&data, args.purge, has_state))
         .context("the store is compacted, but other files may name erased people")?;
+    if args.purge {
+        say(
+            "people who were erased in the last two days may still be named in stored responses; if there are any, compact again later",
+        );
+    }
     Ok(ExitCode::SUCCESS)
 }
 

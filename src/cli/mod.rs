@@ -177,6 +177,9 @@ enum Command {
     ///
     /// Compact one node at a time, and the cluster keeps serving. It needs free space for a second copy of the data. If the command
     /// is interrupted or the disk is full, nothing is lost: start the node, or run it again.
+    ///
+    /// To remove an erased person's data, wait two days, until the responses that are stored for retries have expired. Then run it
+    /// with --purge on every node.
     Compact(compact::CompactArgs),
     /// Check the configuration without starting a node
     ///

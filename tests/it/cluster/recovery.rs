@@ -341,6 +341,9 @@ async fn compacting_each_node_in_turn_keeps_every_booking_and_no_removed_title()
 #[tokio::test(flavor = "multi_thread")]
 async fn compact_deletes_emails_and_old_data_only_with_purge_and_nothing_else() {
     let mut cluster = Cluster::prepare(1, "");
+    let refused = cluster.try_done(&["compact", "--node", "1"]);
+    let refused = refused.expect_err("there is no store").to_string();
+    assert!(refused.contains("not a node's data directory"), "{refused}");
     cluster.spawn(1);
     cluster.try_answering(1, "/livez").await.expect("it starts");
     cluster.terminate(1);
@@ -386,7 +389,8 @@ async fn compact_deletes_emails_and_old_data_only_with_purge_and_nothing_else() 
     let said = cluster.done(&["compact", "--node", "1"]);
     assert_eq!(said.matches("--purge").count(), 3, "{said}");
     assert_eq!((has_email(), kept(&old)), (true, 2));
-    cluster.done(&["compact", "--node", "1", "--purge"]);
+    let said = cluster.done(&["compact", "--node", "1", "--purge"]);
+    assert!(said.contains("last two days"), "{said}");
     assert_eq!((has_email(), kept(&old), kept(&foreign)), (false, 0, 2));
     cluster.spawn(1);
     cluster.ready().await;
