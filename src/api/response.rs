@@ -1,10 +1,13 @@
 //! Successful responses: JSON, no content, and file downloads.
 
+use std::io;
+
 use axum::{
     body::Body,
     http::{HeaderValue, Response, StatusCode, header},
     response::IntoResponse,
 };
+use bytes::BytesMut;
 use mesto_service::Indexed;
 use serde::Serialize;
 
@@ -85,12 +88,37 @@ impl<T> JsonResponse<T> {
     }
 }
 
+/// Serializes a response body.
+pub(crate) fn to_json(body: &impl Serialize) -> Vec<u8> {
+    let mut buffer = JsonBuffer(BytesMut::with_capacity(TYPICAL_BODY_BYTES));
+    serde_json::to_writer(&mut buffer, body)
+        .expect("bodies hold nothing but texts, numbers and lists");
+    buffer.0.into()
+}
+
+/// A writer that every codegen unit can inline. JSON is written a few bytes at a time, and without link-time optimisation the
+/// writes to a `Vec` are inlined only if they happen to share a codegen unit with the serializer.
+struct JsonBuffer(BytesMut);
+
+impl io::Write for JsonBuffer {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.write_all(bytes).map(|()| bytes.len())
+    }
+
+    #[inline]
+    fn write_all(&mut self, bytes: &[u8]) -> io::Result<()> {
+        self.0.extend_from_slice(bytes);
+        Ok(())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
 impl<T: Serialize> IntoResponse for JsonResponse<T> {
     fn into_response(self) -> Response<Body> {
-        let mut text = Vec::with_capacity(TYPICAL_BODY_BYTES);
-        serde_json::to_writer(&mut text, &self.body)
-            .expect("bodies hold nothing but texts, numbers and lists");
-        let mut response = Response::new(Body::from(text));
+        let mut response = Response::new(Body::from(to_json(&self.body)));
         response.headers_mut().reserve(TYPICAL_HEADERS);
         *response.status_mut() = self.status;
         response.extensions_mut().insert(ResponseIndex(self.index));

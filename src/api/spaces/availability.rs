@@ -25,6 +25,7 @@ use crate::{
     extract::{Anyone, Parameters, PathText, Query, RawQuery, bad_query},
     middleware::{ResponseIndex, etag},
     problem::Problem,
+    response::to_json,
 };
 
 /// Availability
@@ -56,10 +57,8 @@ pub(crate) async fn show(
     query: Query<AvailabilityQuery>,
 ) -> Result<Response, Problem> {
     let wanted = &query.value;
-    let show = |free: &Availability| {
-        let body = AvailabilityBody::show(free, wanted.date.to_string());
-        serde_json::to_vec(&body).expect("the body holds nothing but texts, numbers and lists")
-    };
+    let show =
+        |free: &Availability| to_json(&AvailabilityBody::show(free, wanted.date.to_string()));
     let free = app
         .service
         .availability(viewer, query.consistency, &space, wanted, show);
