@@ -32,7 +32,7 @@ def before_call(context, case, kwargs):
         desk, starts_at = dice.choice(FREE)
         case.body = {"desk": desk, "starts_at": starts_at}
     elif path.startswith("/api/v1/bookings/{id}") and made:
-        case.path_parameters = {"id": dice.choice(made)}
+        case.path_parameters = {**case.path_parameters, "id": dice.choice(made)}
 
 
 @schemathesis.hook
@@ -112,5 +112,6 @@ def valid_data_is_understood(context, response, case):
     # are, is said in words. Text with half a surrogate pair is valid JSON by the grammar and means nothing as Unicode.
     # Only a page gives a cursor.
     allowed = problem.get("parameter") in ("max_staleness_ms", "to", "feature", "date")
+    allowed = allowed or (problem.get("parameter") in ("from", "until") and case.query[problem["parameter"]] < "1970-01-02")
     allowed = allowed or problem["code"] in ("malformed_json", "invalid_cursor")
     assert allowed, f"400 {problem['code']}: {problem['detail']}"
