@@ -82,9 +82,9 @@ fn date(query: &mut RawQuery, name: &str) -> Result<Option<Date>, Problem> {
         ("list" = String, Path, description = "`members`, `desks`, `bookings`, `usage` or `statement`", pattern = "^(members|desks|bookings|usage|statement)$"),
         ("format" = Option<String>, Query, description = "`csv` (the default) or `xlsx`", pattern = "^(csv|xlsx)$"),
         ("separator" = Option<String>, Query, description = "Of a CSV file: `comma` (the default) or `semicolon`", pattern = "^(comma|semicolon)$"),
-        ("space" = Option<String>, Query, description = "Only this space, by id or slug; ignored for members and the statement", min_length = 1),
-        ("from" = Option<String>, Query, description = "Bookings that start on this local date or later", format = Date),
-        ("until" = Option<String>, Query, description = "Bookings that start on this local date or earlier", format = Date),
+        ("space" = Option<String>, Query, description = "Only this space, by id or slug; ignored for members and the statement"),
+        ("from" = Option<String>, Query, description = "Bookings that start on this local date or later; from 1970 on", format = Date),
+        ("until" = Option<String>, Query, description = "Bookings that start on this local date or earlier; from 1970 on, and not before `from`", format = Date),
         ("month" = Option<String>, Query, description = "The month of usage or of the statement, `YYYY-MM`; the current one if left out", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),
     ),
     responses((status = 200, description = "The file", content(

@@ -49,7 +49,7 @@ impl Parameters for VisitorsQuery {
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
         let date = query.one("date").map(|text| {
             text.parse()
-                .map_err(|_| bad_query("date", "it is YYYY-MM-DD"))
+                .map_err(|_| bad_query("date", "it must be a date from 1970-01-01 on, YYYY-MM-DD"))
         });
         Ok(Self(date.transpose()?, PageOf::take(query)?))
     }
@@ -59,7 +59,7 @@ impl Parameters for VisitorsQuery {
 ///
 /// Those of one date, or from today on, in the order they were entered. Staff get all of a space's, and a member their own.
 #[utoipa::path(get, path = "/api/v1/spaces/{space}/visitors", tag = "meetings", operation_id = "list_visitors",
-    params(("space" = String, Path, description = "Its id or slug"), ("date" = Option<String>, Query, description = "A local date", format = Date), Paging),
+    params(("space" = String, Path, description = "Its id or slug"), ("date" = Option<String>, Query, description = "A local date, from 1970 on", format = Date), Paging),
     responses((status = 200, description = "A page of visitors", body = ListBody<VisitorBody>)))]
 pub(crate) async fn list(
     State(app): State<Arc<App>>,

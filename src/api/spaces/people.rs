@@ -37,7 +37,7 @@ impl Parameters for PeopleQuery {
 #[utoipa::path(get, path = "/api/v1/spaces/{space}/people", tag = "spaces", operation_id = "list_people",
     params(
         ("space" = String, Path, description = "Its id or slug"),
-        ("date" = Option<String>, Query, description = "The local date, `YYYY-MM-DD`; today if left out", format = Date),
+        ("date" = Option<String>, Query, description = "The local date, `YYYY-MM-DD`, from 1970 on; today if left out", format = Date),
         ("cursor" = Option<String>, Query, description = "`next_cursor` of the page before"),
     ),
     responses(
