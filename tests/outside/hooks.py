@@ -99,6 +99,18 @@ def answers_reflect_an_index(context, response, case):
         assert index and index[0].isdigit(), "an answer without an index"
 
 
+def breaks_described_limit(parameter, query):
+    """Whether a query parameter may break a limit that only its description can state."""
+    # These depend on another parameter, or on the names of features.
+    if parameter in ("max_staleness_ms", "to", "feature"):
+        return True
+    value = query.get(parameter)
+    if parameter not in ("date", "from", "until") or not value:
+        return False
+    # With an offset, a time on the first day of 1970 may be in 1969.
+    return value < "1970-01-02" or (parameter == "until" and value < query.get("from", ""))
+
+
 @schemathesis.check
 def valid_data_is_understood(context, response, case):
     """What the document allows is never called malformed: it is refused for a reason of its own, or carried out."""
@@ -108,10 +120,6 @@ def valid_data_is_understood(context, response, case):
     if response.status_code != 400 or header(case.headers, "if-match") == "":
         return
     problem = response.json()
-    # One parameter may depend on another, which a document cannot say; what a feature is called, and which years there
-    # are, is said in words. Text with half a surrogate pair is valid JSON by the grammar and means nothing as Unicode.
-    # Only a page gives a cursor.
-    allowed = problem.get("parameter") in ("max_staleness_ms", "to", "feature", "date")
-    allowed = allowed or (problem.get("parameter") in ("from", "until") and case.query[problem["parameter"]] < "1970-01-02")
-    allowed = allowed or problem["code"] in ("malformed_json", "invalid_cursor")
+    # Text with half a surrogate pair is valid JSON by the grammar and means nothing as Unicode. Only a page gives a cursor.
+    allowed = problem["code"] in ("malformed_json", "invalid_cursor") or breaks_described_limit(problem.get("parameter"), case.query or {})
     assert allowed, f"400 {problem['code']}: {problem['detail']}"
