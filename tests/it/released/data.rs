@@ -17,7 +17,7 @@ use super::{Release, json, releases};
 use crate::cluster::processes::{Cluster, OPERATOR};
 
 /// The first byte of the key of every kind of record, by the format that added it.
-const RECORD_KINDS: [(u32, &[u8]); 2] = [
+const RECORD_KINDS: [(u32, &[u8]); 3] = [
     (
         6,
         &[
@@ -32,6 +32,14 @@ const RECORD_KINDS: [(u32, &[u8]); 2] = [
         &[
             0x70, 0x74, 0x75, 0x78, 0x79, 0x7a, 0x7b, 0x7c, 0x7d, 0x82, 0x86, 0x89, 0x8e, 0x8f,
             0x90, 0x92, 0x93, 0x94, 0x95, 0x96,
+        ],
+    ),
+    (
+        8,
+        &[
+            0x97, 0xa4, 0xa5, 0xa6, 0xb0, 0xb1, 0xb2, 0xb3, 0xb4, 0xb5, 0xb6, 0xb7, 0xb8, 0xb9,
+            0xba, 0xbb, 0xbc, 0xbd, 0xbe, 0xbf, 0xc0, 0xc1, 0xc2, 0xc3, 0xc4, 0xc5, 0xc6, 0xc7,
+            0xc8, 0xc9, 0xca, 0xcb, 0xcc, 0xcd,
         ],
     ),
 ];
@@ -296,7 +304,9 @@ async fn every_wrapped_key_opens_with_the_data_key() {
         let rotated = cluster.call(1, Method::POST, path, Some(OPERATOR), None, None);
         let rotated = rotated.await.expect("an answer");
         // Two signing keys, a two-factor secret, the webhook key, two ACME keys and a client secret.
-        assert_eq!(rotated.body["rewrapped"], 7, "{rotated:?}");
+        // From format 8, also the four secrets of the stored settings.
+        let keys = if release.format >= 8 { 11 } else { 7 };
+        assert_eq!(rotated.body["rewrapped"], keys, "{rotated:?}");
     }
 }
 

@@ -50,8 +50,8 @@ totp_code() {
 
 has_failed_email() { [[ $(call "$operator" GET /admin/outbox) == *'"refused"'* ]]; }
 
-# emailed_token PATH_PATTERN
-emailed_token() { grep -rhoP "$1"'\?token=\K[\w-]+' "$work/mail"; }
+# emailed_token PATH_PATTERN [RECIPIENT]
+emailed_token() { grep -rlZ --exclude '*.part' "^To: .*${2:-}" "$work/mail" | xargs -0r grep -m 1 -hoP "$1"'\?token=\K[\w-]+'; }
 
 # Needs the mail server that refuses every recipient.
 fill_with_failing_mail() {
@@ -156,6 +156,132 @@ fill_format_7() {
     "{\"name\": \"Acme\", \"issuer\": \"$issuer\", \"client_id\": \"mesto\", \"client_secret\": \"a-client-secret-of-a-test\"}"
   sign_in_by_provider egor
   call "$vera" PUT /admin/password-sign-in '{"enabled": false}'
+}
+
+# The space of format 8, after `fill_format_7`. Boris books the running slot, and is a no-show a minute later.
+prepare_format_8() {
+  call "$operator" POST /admin/spaces '{
+    "slug": "forum", "name": "Forum", "time_zone": "Etc/GMT-3",
+    "opening_hours": {"mon": [["08:00", "20:00"]], "tue": [["08:00", "20:00"]]},
+    "rules": {"days_ahead": 120, "book_running_slot": true, "charge_no_shows": true,
+      "questions": [{"key": "project", "label": "Project", "type": "text"}]},
+    "halls": [{
+      "name": "Main", "plan": {"width": 900, "height": 600},
+      "zones": [
+        {"name": "Events", "kind": "quiet", "rules": {"approval": true, "public_requests": true, "questions": [
+          {"key": "purpose", "label": "Цель встречи", "type": "text", "required": true},
+          {"key": "people", "label": "People", "type": "number"}, {"key": "coffee", "label": "Coffee", "type": "checkbox"},
+          {"key": "layout", "label": "Seating", "type": "choice", "options": ["Boardroom", "Theatre"]}]}},
+        {"name": "Acme office", "kind": "quiet"},
+        {"name": "Drop-in", "kind": "quiet", "rules": {"check_in": {"opens_minutes_before": 15, "release_minutes_after": 1}}}],
+      "desks": [
+        {"label": "E-1", "x": 200, "y": 200, "zone": "Events", "kind": "room", "capacity": 4},
+        {"label": "M-1", "x": 200, "y": 400, "kind": "room", "capacity": 4}, {"label": "T-1", "x": 600, "y": 100, "zone": "Acme office"},
+        {"label": "D-1", "x": 600, "y": 300, "zone": "Drop-in"}, {"label": "F-1", "x": 600, "y": 500}]}]}'
+  read -r event_room meeting_room team_desk drop_in flex < <(call "" GET /spaces/forum | jq -r '[.halls[0].desks[].id] | join(" ")')
+  call "$vera" PATCH /admin/plans/Flex%2040 '{"spaces": ["nevsky", "moika", "loft", "forum"]}'
+  no_show=$(call "$boris" POST /bookings "{$(slot "$drop_in" 6 11), \"ends_at\": \"$(at 6 13)\"}" | jq -r .id)
+}
+
+# field NAME: the first string of that name in the JSON on standard input. Without jq, which takes too long to start.
+field() { grep -oP "\"$1\":\"\\K[^\"]+" | sed -n 1p; }
+
+is_no_show() { [[ $(call "$boris" GET "/bookings/$no_show") == *'"no_show":true'* ]]; }
+
+fill_allowances() {
+  local pass
+  call "$vera" POST /admin/plans '{"name": "Basic", "allowances": [{"unit": "days", "amount": 2, "kinds": ["parking"]}]}'
+  call "$vera" PATCH /admin/settings '{"default_plan": "Basic", "front_desk_sees_members": true}'
+  call "$vera" POST /admin/plans '{"name": "Ten days", "allowances": [{"unit": "days", "amount": 5, "kinds": ["desk"]}]}'
+  call "$vera" PATCH /admin/plans/Ten%20days '{"charge_guests": true, "allowances": [
+    {"unit": "days", "amount": 10, "kinds": ["desk"]}, {"unit": "hours", "amount": 1, "kinds": ["room"], "overage": true}]}'
+  call "$vera" POST /admin/teams '{"name": "Acme", "allowances": [{"unit": "hours", "amount": 1, "kinds": ["room"]}]}'
+  call "$vera" PATCH /admin/teams/Acme '{"zones": ["Acme office"]}'
+  call "$vera" POST /admin/teams '{"name": "Gone"}'
+  call "$vera" DELETE /admin/teams/Gone
+  call "$vera" PATCH /admin/users/boris@example.com \
+    '{"plan": "Ten days", "team": "Acme", "manages_team": true, "next_plan": {"plan": "Basic", "from": "2090-05-01"}}'
+  team_invitation=$(call "$boris" POST /me/team/invitations '{"email": "anna@example.com"}' | field id)
+  pass=$(call "$vera" POST /admin/users/boris@example.com/passes '{"unit": "days", "amount": 1, "kinds": ["parking"]}' | field id)
+  call "$vera" DELETE "/admin/users/boris@example.com/passes/$pass"
+  call "$vera" POST /admin/users/boris@example.com/passes '{"unit": "hours", "amount": 1, "kinds": ["room"], "expires_on": "2090-03-31"}'
+  # One hour each of the plan, the team, the pass and overage.
+  call "$boris" POST /bookings "{$(slot "$meeting_room" 14 10), \"ends_at\": \"$(at 14 14)\"}"
+  call "$boris" POST /bookings "{$(slot "$team_desk" 13 10), \"answers\": {\"project\": \"Mesto\"}}"
+}
+
+# ask_for_room HOUR: prints the id of Anna's pending booking.
+ask_for_room() {
+  call "$anna" POST /bookings "{$(slot "$event_room" 13 "$1"),
+    \"answers\": {\"purpose\": \"Собеседование\", \"people\": 3, \"coffee\": true, \"layout\": \"Theatre\"}}" | field id
+}
+
+fill_meetings() {
+  local id
+  call "$vera" POST "/bookings/$(ask_for_room 12)/approve"
+  call "$vera" POST "/bookings/$(ask_for_room 13)/decline" '{"reason": "Painting"}'
+  pending=$(ask_for_room 14)
+  call "" POST /spaces/forum/requests \
+    "{$(slot "$event_room" 14 15), \"name\": \"Client\", \"email\": \"public@example.org\", \"answers\": {\"purpose\": \"Talk\"}}"
+  wait_until emailed_token requests/confirm
+  public_request=$(emailed_token requests/confirm)
+  call "" POST /requests/confirm "{\"token\": \"$public_request\"}"
+
+  meeting=$(call "$anna" POST /bookings "{$(slot "$meeting_room" 6 12), \"title\": \"Planning\", \"attendees\": [
+    {\"email\": \"boris@example.com\"}, {\"email\": \"client@example.org\", \"name\": \"Client\"}, {\"email\": \"vera@example.com\"}]}" |
+    field id)
+  call "$vera" DELETE "/bookings/$meeting/attendance"
+  call "$vera" POST "/bookings/$meeting/attendees/1/check-in"
+  id=$(call "$anna" POST /spaces/forum/visitors "{\"name\": \"Courier\", \"expected_at\": \"$(at 6 12)\"}" | field id)
+  call "$vera" POST "/visitors/$id/check-in"
+  call "$vera" POST /spaces/forum/visitors "{\"name\": \"Inspector\", \"email\": \"inspector@example.org\", \"expected_at\": \"$(at 7 9)\"}"
+
+  door=$(call "$vera" POST /admin/devices '{"name": "Front door", "kind": "door", "space": "forum"}' door | field token)
+  id=$(call "$vera" POST /admin/devices \
+    "{\"name\": \"Tablet\", \"kind\": \"display\", \"space\": \"forum\", \"desks\": [\"$meeting_room\"], \"show_titles\": true}" | field id)
+  call "$vera" POST "/admin/devices/$id/pairing"
+
+  monthly=$(call "$anna" POST /bookings/series \
+    "{$(slot "$flex" 14 10), \"every\": \"month\", \"weekdays\": [\"tue\"], \"until\": \"2090-06-30\"}" | field id)
+}
+
+fill_people() {
+  local provider zoya
+  call "$vera" PATCH /admin/users/boris@example.com '{"phone": "+7 812 555-01-00", "note": "Ключ от шкафчика 12"}'
+  call "$anna" POST /me/email '{"email": "anna@example.org"}'
+  wait_until emailed_token email-verification anna@example.org
+  new_address=$(emailed_token email-verification anna@example.org)
+
+  provider=$(call "$vera" GET /admin/identity-providers | field id)
+  call "$vera" PATCH "/admin/identity-providers/$provider" \
+    '{"domains": ["example.com"], "trust_unverified_emails": true, "team_claim": "department", "session_hours": 24, "tokens_lapse": true}'
+  call "$operator" PUT /admin/users/egor@example.com/role '{"role": "admin"}'
+  # Only a page copies an invitation link, and only while passwords are on.
+  call "$vera" PUT /admin/password-sign-in '{"enabled": true}'
+  zoya=$(call "$vera" GET /admin/users/zoya@example.com | field id)
+  copied_link=$(submit "/admin/users/$zoya" "/admin/users/$zoya/invitation" | grep -oP 'password-reset\?token=\K[\w-]+')
+  call "$vera" PUT /admin/password-sign-in '{"enabled": false}'
+}
+
+# A webhook gets the events about memberships only if it names them. The new address makes the operator its owner.
+subscribe_to_everything() {
+  call "$operator" PATCH "/admin/webhooks/$webhook" '{"url": "http://127.0.0.1:'"$webhook_port"'/all", "events": [
+    "booked", "moved", "cancelled", "imported", "desk_changed", "hall_changed", "space_changed", "blocked", "unblocked", "checked_in",
+    "no_show", "wait_joined", "wait_left", "wait_ended", "promoted", "held", "hold_confirmed", "hold_expired", "reminder_due",
+    "plan_set", "next_plan_set", "team_set", "pass_given", "pass_removed",
+    "approval_requested", "approved", "declined", "attendee_arrived", "visitor_arrived"]}'
+}
+
+# The records of format 8, a minute or more after `prepare_format_8`. None of the stored settings makes a node connect anywhere.
+fill_format_8() {
+  wait_until is_no_show
+  fill_allowances
+  fill_meetings
+  fill_people
+  subscribe_to_everything
+  call "$operator" PATCH /cluster/config '{
+    "mail.from": "desks@example.com", "mail.smtp_password": "a-password-of-a-test", "mail.smtp_oauth_client_secret": "a-secret-of-a-test",
+    "backup.s3_access_key_id": "a-key-of-a-test", "backup.s3_secret_access_key": "a-secret-of-a-test"}'
 }
 
 # Without jq, which takes too long to start.

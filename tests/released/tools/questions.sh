@@ -34,10 +34,11 @@ ask_all() {
   keep='del(.index)' ask "" GET '/spaces/nevsky/availability?date=2090-03-07'
   for path in users settings invites outbox webhooks spaces/nevsky/blocks spaces/nevsky/export "desks/$a1/check-in-code" \
     branding plans identity-providers password-sign-in spaces/loft/archived 'bookings?space=loft&limit=100' \
-    'bookings?space=nevsky&limit=100' "audit?to=$1&limit=100"; do
+    'bookings?space=nevsky&limit=100' "audit?to=$1&limit=100" "audit?to=$(($1 * 2 / 3))&limit=100"; do
     ask "$vera" GET "/admin/$path"
   done
   keep='del(.index)' ask "$vera" GET '/admin/spaces/nevsky/analytics?from=2090-03&to=2090-03'
+  ask_about_format_8
 
   # Writes that depend on old records. New ids depend on the log index, which differs from run to run.
   ask "$anna" POST /bookings "$first_booking" first-booking
@@ -56,4 +57,38 @@ ask_all() {
   ask "" POST /password-resets/confirm "{\"token\": \"$password_reset\", \"password\": \"another-password-of-a-test\"}"
   ask "" POST /users "{$(credentials dina)}"
   keep='{email, role}' ask "" POST /users "{$(credentials dina), \"invite\": \"$invite\"}"
+  use_format_8
+}
+
+ask_about_format_8() {
+  local path
+  for path in '/me/plan?month=2090-03' '/me/plan?month=2090-05' '/me/team?month=2090-03' '/me/team/bookings?month=2090-03' \
+    '/bookings?attending=true'; do
+    ask "$boris" GET "$path"
+  done
+  for path in /me/team/invitations "/bookings/$meeting" "/bookings/series/$monthly" /spaces/forum /spaces/forum/visitors; do
+    ask "$anna" GET "$path"
+  done
+  ask "$vera" GET '/spaces/forum/visitors?date=2090-03-07'
+  for path in teams 'users?team=Acme' users/boris@example.com/passes devices spaces/forum/export 'usage?month=2090-03&by=team' \
+    'bookings?space=forum&limit=100' 'bookings?space=forum&approval=pending'; do
+    ask "$vera" GET "/admin/$path"
+  done
+}
+
+# Writes that depend on the records of format 8. Passwords must be on.
+use_format_8() {
+  ask "$anna" POST /bookings "{$(slot "$team_desk" 14 16)}"
+  keep='{team, manages_team}' ask "$anna" POST "/me/team/invitations/$team_invitation/accept"
+  keep='{desk, status}' ask "$anna" POST /bookings "{$(slot "$team_desk" 14 16)}"
+  ask "$anna" POST /bookings "{$(slot "$meeting_room" 14 17)}"
+  ask "$anna" POST /bookings "{$(slot "$event_room" 14 17)}"
+  keep='{id, approval, answers}' ask "$vera" POST "/bookings/$pending/approve"
+  ask "" POST /requests/confirm "{\"token\": \"$public_request\"}"
+  keep='{id, status}' ask "" POST /requests/withdraw "{\"token\": \"$public_request\"}"
+  ask "$door" POST /spaces/forum/entries '{"email": "client@example.org"}'
+  ask "$door" POST /spaces/forum/entries '{"email": "inspector@example.org"}'
+  ask "" POST /password-resets/confirm "{\"token\": \"$copied_link\", \"password\": \"another-password-of-a-test\"}"
+  ask "" POST /email-verifications/confirm "{\"token\": \"$new_address\"}"
+  keep='{email, email_verified}' ask "$anna" GET /me
 }

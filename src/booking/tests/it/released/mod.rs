@@ -27,7 +27,7 @@ struct Release {
     variants: Variants,
 }
 
-fn releases() -> [Release; 2] {
+fn releases() -> [Release; 3] {
     [
         Release {
             format: 6,
@@ -56,6 +56,26 @@ fn releases() -> [Release; 2] {
                     (58, 5),
                 ],
                 refusals: 69,
+            },
+        },
+        Release {
+            format: 8,
+            trace: include_bytes!("../../released/format-8.trace.gz"),
+            hash: "bbb4d38e283c0d5af531d102ceac35d3e170d384759f2f2ffad5a9925d740150",
+            variants: Variants {
+                commands: 66,
+                nested: vec![
+                    (28, 13),
+                    (39, 6),
+                    (40, 8),
+                    (41, 4),
+                    (47, 5),
+                    (52, 13),
+                    (53, 2),
+                    (58, 5),
+                    (65, 16),
+                ],
+                refusals: 78,
             },
         },
     ]
@@ -114,7 +134,7 @@ fn every_trace_has_every_command_and_every_refusal() {
 
 #[test]
 fn a_missing_command_or_refusal_is_noticed() {
-    let [_, release] = releases();
+    let [_, release, ..] = releases();
     let mut histories = trace::read(release.trace);
     histories.retain(|history| history.name != "single sign-on");
     let missing = release.variants.missing_from(&histories);
