@@ -1,4 +1,4 @@
-//! Checks that the links in the docs lead to existing files, headings and tests.
+//! Checks that the links in the docs lead to existing files, headings and tests, and that the manual leads to every page.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -108,6 +108,28 @@ fn every_link_leads_to_what_it_names() {
     }
     assert!(count > 100, "{count} links were seen");
     assert!(dead.is_empty(), "dead links:\n{}", dead.join("\n"));
+}
+
+#[test]
+fn the_manual_leads_to_every_page() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let root = root.canonicalize().expect("the checkout exists");
+    let manual = root.join("docs");
+    let mut unreached = BTreeSet::from_iter(documents(&root));
+    unreached.retain(|page| page.starts_with(&manual));
+    let mut pages = vec![manual.join("README.md")];
+    while let Some(page) = pages.pop() {
+        if !unreached.remove(&page) {
+            continue;
+        }
+        let text = fs::read_to_string(&page).expect("a document is read");
+        let folder = page.parent().expect("a file is in a folder");
+        pages.extend(links(&text).iter().filter_map(|(target, _)| {
+            let file = target.split('#').next()?;
+            folder.join(file).canonicalize().ok()
+        }));
+    }
+    assert!(unreached.is_empty(), "no link leads to {unreached:#?}");
 }
 
 #[test]
