@@ -29,9 +29,4 @@ impl Pass {
     pub fn left(&self) -> Option<u32> {
         Some(self.allowance.quantity()?.saturating_sub(self.used))
     }
-
-    #[must_use]
-    pub fn is_valid_on(&self, date: LocalDate) -> bool {
-        self.expires_on.is_none_or(|last| date <= last)
-    }
 }

@@ -7,8 +7,6 @@
 //! The algorithm is a page of text over `hmac`, which is here for other reasons, and `sha1` of the same authors; a package of
 //! its own would bring that, its own base 32 and its own idea of a clock.
 
-use std::collections::BTreeSet;
-
 use hmac::{Hmac, KeyInit, Mac};
 use mesto_booking::{
     Refusal,
@@ -187,23 +185,6 @@ impl Service {
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command.into());
         Ok(proposed.await?.index)
-    }
-
-    /// Returns those of the accounts that have an active second factor.
-    pub async fn with_second_factor(
-        &self,
-        admin: &Admin,
-        consistency: Consistency,
-        users: &[UserId],
-    ) -> Result<Indexed<BTreeSet<UserId>>, Failure> {
-        self.read_as_admin_at(admin, consistency, |view| {
-            let has = |user: &&UserId| {
-                let factor = query::second_factor(view.store, **user);
-                factor.is_some_and(|factor| factor.confirmed_at.is_some())
-            };
-            users.iter().filter(has).copied().collect()
-        })
-        .await
     }
 
     /// Turns off the second factor of a user, by id or email, who has lost the phone and the codes.
