@@ -2,6 +2,8 @@
 
 use std::time::{Duration, Instant};
 
+use mesto_service::clock;
+
 const FIRST: Duration = Duration::from_secs(1);
 
 pub(super) struct Backoff {
@@ -15,18 +17,18 @@ impl Backoff {
         Self {
             longest,
             pause: FIRST,
-            until: Instant::now(),
+            until: clock::monotonic(),
         }
     }
 
     pub(super) fn is_over(&self) -> bool {
-        self.until <= Instant::now()
+        self.until <= clock::monotonic()
     }
 
     /// Begins a pause if the attempt has failed, each half as long again as the last.
     pub(super) fn note(&mut self, has_failed: bool) {
         if has_failed {
-            self.until = Instant::now() + self.pause;
+            self.until = clock::monotonic() + self.pause;
             self.pause = (self.pause * 3 / 2).min(self.longest);
         } else {
             *self = Self::new(self.longest);

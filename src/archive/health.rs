@@ -8,6 +8,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use mesto_raft::{Node, NodeId};
+use mesto_service::clock;
 use parking_lot::Mutex;
 use prometheus_client::collector::Collector;
 use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric as _};
@@ -78,24 +79,24 @@ impl Health {
         self.unshipped.retain(|(index, _)| *index > shipped);
         let newest = self.unshipped.back().map_or(shipped, |(index, _)| *index);
         if applied > newest && self.unshipped.len() < UNSHIPPED_MAX {
-            self.unshipped.push_back((applied, Instant::now()));
+            self.unshipped.push_back((applied, clock::monotonic()));
         }
     }
 
     fn age(&self) -> Duration {
         let oldest = self.unshipped.front();
-        oldest.map_or(Duration::ZERO, |(_, since)| since.elapsed())
+        oldest.map_or(Duration::ZERO, |(_, since)| clock::since(*since))
     }
 
     fn problem(&self, ship_every: Duration) -> Option<String> {
         let mut failing = self.failing.iter().flatten();
-        if let Some((_, cause)) = failing.find(|(since, _)| since.elapsed() > FAILURE_GRACE) {
+        if let Some((_, cause)) = failing.find(|(since, _)| clock::since(*since) > FAILURE_GRACE) {
             return Some(format!("continuous backup fails: {cause}"));
         }
         if let Some((_, cause)) = self
             .damage
             .as_ref()
-            .filter(|(at, _)| at.elapsed() < DAMAGE_ALARM)
+            .filter(|(at, _)| clock::since(*at) < DAMAGE_ALARM)
         {
             return Some(format!(
                 "the backup archive had a gap: {cause}. A new base repairs it; find out what removes or changes files there"
@@ -149,7 +150,9 @@ impl Run {
     pub(super) fn report(&self, task: Task, error: Option<&anyhow::Error>) {
         self.update(|health| {
             let failing = &mut health.failing[task as usize];
-            let since = failing.take().map_or_else(Instant::now, |(since, _)| since);
+            let since = failing
+                .take()
+                .map_or_else(clock::monotonic, |(since, _)| since);
             if let Some(error) = error {
                 tracing::debug!(?task, "continuous backup failed: {error:#}");
                 *failing = Some((since, format!("{error:#}")));
@@ -270,7 +273,7 @@ mod tests {
 
     #[test]
     fn age_comes_from_the_oldest_unshipped_write() {
-        let ago = |seconds| Instant::now() - Duration::from_secs(seconds);
+        let ago = |seconds| clock::monotonic() - Duration::from_secs(seconds);
         let mut health = Health {
             unshipped: [(5, ago(30)), (9, ago(10))].into(),
             ..Health::default()

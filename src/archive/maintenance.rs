@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow, ensure};
 use mesto_raft::{BackupInfo, Node, ProblemKind};
-use mesto_service::clock::{Clock as _, SystemClock};
+use mesto_service::clock::{self, Clock as _, SystemClock};
 use mesto_storage::SnapshotReader;
 
 use super::backoff::Backoff;
@@ -53,7 +53,7 @@ impl Maintenance {
             settings,
             run,
             job: None,
-            prune_at: Instant::now(),
+            prune_at: clock::monotonic(),
             base_backoff: Backoff::new(BACKOFF_MAX),
             prune_backoff: Backoff::new(BACKOFF_MAX),
         }
@@ -98,7 +98,8 @@ impl Maintenance {
 
     /// Begins to prune if that is due and the clock can be trusted. `bases` is the latest listing.
     pub(super) fn prune(&mut self, archive: &Archive, bases: &[Base]) -> anyhow::Result<()> {
-        if self.job.is_some() || Instant::now() < self.prune_at || !self.prune_backoff.is_over() {
+        if self.job.is_some() || clock::monotonic() < self.prune_at || !self.prune_backoff.is_over()
+        {
             return Ok(());
         }
         let Some(now_ms) = trusted_time_ms(&self.node) else {
@@ -148,8 +149,8 @@ impl Maintenance {
         }
         // After a base that failed too: pruning makes room in an archive that is full.
         self.prune_at = match result {
-            Ok(Done::Pruned(_)) => Instant::now() + PRUNE_INTERVAL,
-            _ => Instant::now(),
+            Ok(Done::Pruned(_)) => clock::monotonic() + PRUNE_INTERVAL,
+            _ => clock::monotonic(),
         };
         self.run.report(task, result.as_ref().err());
         result.ok()

@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
 use mesto_raft::{Node, NodeId};
+use mesto_service::clock;
 use tokio::sync::oneshot;
 
 use super::backoff::Backoff;
@@ -73,7 +74,7 @@ pub(super) fn run(
         Location::Directory(folder) => (DIRECTORY, Some(Marker::new(folder, data_dir))),
         Location::S3 { .. } => (BUCKET, None),
     };
-    let (place, now) = (peers::place(&location, &settings.s3), Instant::now());
+    let (place, now) = (peers::place(&location, &settings.s3), clock::monotonic());
     let mut shipper = Shipper {
         maintenance: Maintenance::new(node.clone(), settings.clone(), run.clone()),
         view: View::new(Inventory::load(data_dir, &place)),
@@ -149,7 +150,7 @@ struct Shipper {
 impl Shipper {
     fn tick(&mut self) {
         if self.settings_differ.load(Ordering::Relaxed) {
-            self.differed_at = Instant::now();
+            self.differed_at = clock::monotonic();
         }
         if is_voter(&self.node, self.id) {
             self.note_role();
@@ -171,7 +172,7 @@ impl Shipper {
         self.run.update(|health| {
             health.note = Some(note);
             if let Some(cause) = &self.damage {
-                health.damage = Some((Instant::now(), cause.clone()));
+                health.damage = Some((clock::monotonic(), cause.clone()));
             }
         });
     }
@@ -180,8 +181,8 @@ impl Shipper {
         let leads = self.node.vitals().leads;
         if leads != std::mem::replace(&mut self.leads, leads) {
             self.view.is_stale |= leads;
-            self.hearing_since = Instant::now();
-            (self.damage, self.ship_at) = (None, Instant::now());
+            self.hearing_since = clock::monotonic();
+            (self.damage, self.ship_at) = (None, clock::monotonic());
             self.backoff.note(false);
         }
         if !leads {
@@ -194,12 +195,12 @@ impl Shipper {
         let heard = self.run.update(|health| health.heard.clone());
         let peers = Peers::new(&self.node, &heard.unwrap_or_default());
         if !peers.has_majority {
-            self.hearing_since = Instant::now();
+            self.hearing_since = clock::monotonic();
         }
         let is_check_due = if self.leads {
-            self.check_at <= Instant::now() || self.has_work()
+            self.check_at <= clock::monotonic() || self.has_work()
         } else {
-            self.listed_at.elapsed() >= self.pace.follow
+            clock::since(self.listed_at) >= self.pace.follow
         };
         if (self.view.is_stale || is_check_due) && !self.check_marker(&peers)? {
             return Ok(());
@@ -213,7 +214,7 @@ impl Shipper {
     }
 
     fn has_work(&self) -> bool {
-        self.ship_at <= Instant::now() && self.applied() > self.view.shipped
+        self.ship_at <= clock::monotonic() && self.applied() > self.view.shipped
     }
 
     fn applied(&self) -> u64 {
@@ -239,7 +240,7 @@ impl Shipper {
         if marked.any(|(_, note)| note.place == self.place) {
             marker.remember()?;
         }
-        let is_early = !peers.is_alone && self.hearing_since.elapsed() < HEARING;
+        let is_early = !peers.is_alone && clock::since(self.hearing_since) < HEARING;
         let may_exist = is_marked || (self.has_missed_marker && peers.has_silent_build);
         let checked = marker.check(self.leads && !is_early && !may_exist);
         if checked.is_err() {
@@ -264,11 +265,11 @@ impl Shipper {
             } else {
                 self.view.list_new(archive, &self.node)?;
             }
-            self.listed_at = Instant::now();
+            self.listed_at = clock::monotonic();
             self.set_end_from_view();
-        } else if self.listed_at.elapsed() >= self.access_interval() {
+        } else if clock::since(self.listed_at) >= self.access_interval() {
             archive.bases()?;
-            self.listed_at = Instant::now();
+            self.listed_at = clock::monotonic();
         }
         if let Some((note, end)) = word.and_then(|note| Some((note, note.end?))) {
             self.view.shipped = end.shipped;
@@ -287,20 +288,21 @@ impl Shipper {
     }
 
     fn lead(&mut self, archive: &Archive, peers: &Peers, is_due: bool) -> anyhow::Result<()> {
-        if is_due && self.check_at <= Instant::now() && !self.view.is_stale {
+        if is_due && self.check_at <= clock::monotonic() && !self.view.is_stale {
             // The chain is known to be broken until its new base is written.
             let requests = match self.damage {
                 None => self.view.check_next_folder(archive)?,
                 Some(_) => 1,
             };
-            self.check_at = Instant::now() + self.pace.check * requests;
+            self.check_at = clock::monotonic() + self.pace.check * requests;
         }
         if self.view.is_stale {
             let damage = self.view.list_all(archive, &self.node)?;
             if self.view.is_stale {
                 return Ok(());
             }
-            (self.listed_at, self.check_at) = (Instant::now(), Instant::now() + self.pace.check);
+            (self.listed_at, self.check_at) =
+                (clock::monotonic(), clock::monotonic() + self.pace.check);
             self.note_damage(damage);
             self.set_end_from_view();
             self.run.update(|health| health.delay = Duration::ZERO);
@@ -309,7 +311,7 @@ impl Shipper {
         if !self.may_write(peers)? {
             return Ok(());
         }
-        let (now, mut shipped) = (Instant::now(), Ok(true));
+        let (now, mut shipped) = (clock::monotonic(), Ok(true));
         if self.ship_at <= now {
             shipped = self.ship(archive);
             if matches!(shipped, Ok(true)) {
@@ -335,7 +337,7 @@ impl Shipper {
         }
         // If the log still has the lost entries, they are shipped again, and no moment is lost.
         if let Some(first) = damage.first_missing {
-            (self.view.shipped, self.ship_at) = (first - 1, Instant::now());
+            (self.view.shipped, self.ship_at) = (first - 1, clock::monotonic());
         }
         self.damage = Some(damage.cause);
     }
@@ -352,7 +354,7 @@ impl Shipper {
 
     /// Whether the voters have had the same settings for long enough to be sure of it.
     fn is_agreed(&self) -> bool {
-        self.differed_at.elapsed() >= HEARING
+        clock::since(self.differed_at) >= HEARING
     }
 
     /// Fails if this node's files would fork the archive, or need a key that nobody may have. `false` means that it is too early to say.
@@ -372,7 +374,7 @@ impl Shipper {
                 );
             }
             let is_shared = self.marker.is_some() && !peers.is_alone;
-            return Ok(!is_shared || self.hearing_since.elapsed() >= HEARING);
+            return Ok(!is_shared || clock::since(self.hearing_since) >= HEARING);
         };
         if base.is_for(recipient) {
             return Ok(true);
@@ -484,7 +486,7 @@ impl Shipper {
             Some(Done::Written(base)) => {
                 self.view.add_base(base);
                 // The log catches up at once, so that the chain before this base is complete.
-                self.ship_at = Instant::now();
+                self.ship_at = clock::monotonic();
                 self.set_end_from_view();
                 if self.is_repairing {
                     self.damage = None;

@@ -3,14 +3,18 @@
 //! All code that needs the time takes a [`Clock`], so that tests and the simulator decide the time. The wall clock never
 //! decides about a booking: the leader stamps each log entry, and the replicated time that follows from the stamps never runs
 //! backwards. This clock only dates tokens, windows of failed sign-ins and log lines.
+//!
+//! A test cannot hand a [`Clock`] to another process. So in a build with debug assertions, `MESTO_TEST_CLOCKS` may name a folder whose
+//! files `wall` and `monotonic` hold the milliseconds to add to [`SystemClock`] and to [`monotonic`]. A release build ignores it.
 
 use std::{
-    fmt,
+    env, fmt, fs,
+    path::PathBuf,
     sync::{
-        Arc,
+        Arc, LazyLock,
         atomic::{AtomicU64, Ordering},
     },
-    time::{SystemTime, UNIX_EPOCH},
+    time::{Duration, Instant, SystemTime, UNIX_EPOCH},
 };
 
 /// Tells the time.
@@ -24,6 +28,7 @@ pub trait Clock: Send + Sync + fmt::Debug + 'static {
 pub struct SystemClock;
 
 impl Clock for SystemClock {
+    #[expect(clippy::disallowed_methods, reason = "this is the wall clock")]
     fn now_ms(&self) -> u64 {
         // A clock that is set before 1970 reads as 1970: tokens are then refused as not yet valid, which is a clearer failure
         // than a panic.
@@ -32,7 +37,31 @@ impl Clock for SystemClock {
             .map_or(0, |since| {
                 u64::try_from(since.as_millis()).unwrap_or(u64::MAX)
             })
+            .saturating_add_signed(test_offset_ms("wall"))
     }
+}
+
+/// The monotonic clock, for threads whose long pauses a test must be able to skip. Async code uses tokio's clock.
+#[must_use]
+pub fn monotonic() -> Instant {
+    Instant::now() + Duration::from_millis(test_offset_ms("monotonic").unsigned_abs())
+}
+
+/// The time since a reading of [`monotonic`].
+#[must_use]
+pub fn since(earlier: Instant) -> Duration {
+    monotonic().saturating_duration_since(earlier)
+}
+
+/// How far a test has moved one of this process's clocks.
+fn test_offset_ms(clock: &str) -> i64 {
+    static FOLDER: LazyLock<Option<PathBuf>> =
+        LazyLock::new(|| env::var_os("MESTO_TEST_CLOCKS").map(PathBuf::from));
+    if !cfg!(debug_assertions) {
+        return 0;
+    }
+    let read = |folder: &PathBuf| fs::read_to_string(folder.join(clock)).ok()?.parse().ok();
+    FOLDER.as_ref().and_then(read).unwrap_or(0)
 }
 
 /// A clock that only moves when it is set or advanced.

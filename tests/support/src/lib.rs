@@ -6,6 +6,8 @@
 pub mod api;
 pub mod checker;
 #[cfg(feature = "nodes")]
+mod clocks;
+#[cfg(feature = "nodes")]
 pub mod faketime;
 pub mod folders;
 #[cfg(feature = "nodes")]

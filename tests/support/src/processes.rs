@@ -80,6 +80,7 @@ impl Cluster {
         fs::write(folder.join("cluster.toml"), settings).expect("the folder is writable");
         // This fails only if a provider is installed already.
         let _ = rustls::crypto::ring::default_provider().install_default();
+        #[expect(clippy::disallowed_methods, reason = "it replaces the defaults")]
         let http = reqwest::Client::builder()
             .no_proxy()
             .tls_certs_only([])
@@ -308,6 +309,7 @@ impl Cluster {
             .expect("the folder is writable");
         let errors = log.try_clone().expect("a second handle");
         let child = command
+            .env("MESTO_TEST_CLOCKS", self.clocks(id))
             .stdin(Stdio::null())
             .stdout(log)
             .stderr(errors)
@@ -369,8 +371,9 @@ impl Cluster {
 
     /// A signal to one of our own processes.
     pub fn signal_pid(pid: u32, name: &str) {
-        let status = Command::new("kill")
-            .args([format!("-{name}"), pid.to_string()])
+        // The shell's own `kill`: a small system lacks the program of that name.
+        let status = Command::new("sh")
+            .args(["-c", &format!("kill -s {name} {pid}")])
             .status();
         assert!(
             status.is_ok_and(|status| status.success()),
@@ -441,6 +444,7 @@ pub fn free_port() -> u16 {
     // Two runs at once begin at different places; within a run no port is given twice. In a namespace of its own, this
     // process may have the same id as another one outside, so the clock helps.
     static NEXT: LazyLock<AtomicU32> = LazyLock::new(|| {
+        #[expect(clippy::disallowed_methods, reason = "any changing number will do")]
         let since = std::time::UNIX_EPOCH.elapsed().unwrap_or_default();
         AtomicU32::new(std::process::id() + since.subsec_micros())
     });

@@ -1,24 +1,18 @@
-//! Clocks that step under a cluster with an archive. These tests need libfaketime, and are skipped without it.
+//! Clocks that step under a cluster with an archive.
 
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use mesto_testing::faketime::{self, Faketime};
+use jiff::SignedDuration;
 use serde_json::json;
 
 use super::{TO_DIRECTORY, files, text};
 use crate::cluster::processes::{Cluster, OPERATOR};
 
+const SIXTY_DAYS: SignedDuration = SignedDuration::from_hours(60 * 24);
+
 impl Cluster {
-    fn clock_file(&self, id: u64) -> PathBuf {
-        self.folder().join(format!("clock-{id}"))
-    }
-
-    fn set_clock(&self, id: u64, offset: &str) {
-        faketime::set_clock(&self.clock_file(id), offset);
-    }
-
     /// Writes until `condition` holds, so that bases are due. While clocks step, a write may be refused.
     async fn write_until(&self, what: &str, condition: impl Fn() -> bool) {
         static NEXT: AtomicU64 = AtomicU64::new(0);
@@ -42,23 +36,12 @@ impl Cluster {
 }
 
 /// A cluster that writes a base each second, and has some.
-async fn start() -> Option<(Cluster, PathBuf)> {
-    let Some(faketime) = Faketime::find() else {
-        eprintln!("skipped: libfaketime is not installed (Debian: faketime)");
-        return None;
-    };
-    let mut cluster = Cluster::prepare(3, &format!("{TO_DIRECTORY}full_every_s = 1\n"));
-    for id in cluster.ids() {
-        cluster.set_clock(id, "+0");
-        let mut command = cluster.mesto(&["serve", "--node", &id.to_string()]);
-        faketime.preload(&mut command, &cluster.clock_file(id));
-        cluster.spawn_as(id, command);
-    }
-    cluster.initialize().await;
+async fn start() -> (Cluster, PathBuf) {
+    let cluster = Cluster::start(&format!("{TO_DIRECTORY}full_every_s = 1\n")).await;
     cluster.shipped().await;
     let own = cluster.own_archive().await;
     cluster.add_bases(&own, 3).await;
-    Some((cluster, own))
+    (cluster, own)
 }
 
 async fn assert_nothing_is_pruned(cluster: &Cluster, own: &Path, before: &[PathBuf]) {
@@ -76,28 +59,26 @@ async fn assert_nothing_is_pruned(cluster: &Cluster, own: &Path, before: &[PathB
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[cfg_attr(not(debug_assertions), ignore = "a release build has no test clock")]
 async fn a_leaders_clock_that_goes_back_for_a_moment_prunes_nothing() {
-    let Some((cluster, own)) = start().await else {
-        return;
-    };
+    let (cluster, own) = start().await;
     let leader = cluster.leader().await;
     let before = [files(&own.join("bases")), files(&own.join("log"))].concat();
-    cluster.set_clock(leader, "-60d");
+    cluster.set_wall_clock(leader, -SIXTY_DAYS);
     let has_noticed = || cluster.logged(leader).contains("clock_skew");
     cluster.write_until("the leader notices", has_noticed).await;
     cluster.leader_but(Some(leader)).await;
-    cluster.set_clock(leader, "+0");
+    cluster.set_wall_clock(leader, SignedDuration::ZERO);
     assert_nothing_is_pruned(&cluster, &own, &before).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[cfg_attr(not(debug_assertions), ignore = "a release build has no test clock")]
 async fn clocks_that_all_stay_sixty_days_ahead_prune_nothing_of_a_young_archive() {
-    let Some((cluster, own)) = start().await else {
-        return;
-    };
+    let (cluster, own) = start().await;
     let before = [files(&own.join("bases")), files(&own.join("log"))].concat();
     for id in cluster.ids() {
-        cluster.set_clock(id, "+60d");
+        cluster.set_wall_clock(id, SIXTY_DAYS);
     }
     for id in cluster.ids() {
         let has_jumped = || async { cluster.logged(id).contains("jumped forward") };

@@ -44,7 +44,7 @@ async fn a_deleted_segment_raises_the_alarm_and_is_shipped_again_beside_a_new_ba
         2
     );
     for id in cluster.ids() {
-        cluster.alarm(id, None).await;
+        cluster.hurried(cluster.alarm(id, None)).await;
     }
     assert_eq!(files(&own.join("bases")).len(), 2, "one repair is enough");
     cluster.destroy_disks();

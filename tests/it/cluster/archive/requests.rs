@@ -5,7 +5,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use parking_lot::Mutex;
-use tokio::time::sleep;
 
 use super::STEADY;
 use super::mock_s3::{self, Bucket};
@@ -68,7 +67,9 @@ async fn an_idle_cluster_sends_at_most_two_requests_a_minute_and_still_finds_a_l
     let leader = cluster.leader().await;
     let applied = cluster.series(leader, "mesto_raft_applied_index").await;
     bucket.lock().requests.clear();
-    sleep(MINUTE + Duration::from_secs(5)).await;
+    cluster.pass(MINUTE + Duration::from_secs(5)).await;
+    let has_checked = || async { !bucket.lock().requests.is_empty() };
+    cluster.until("the leader checks", has_checked).await;
     let requests = bucket.lock().requests.clone();
     assert!(matches!(requests.len(), 1 | 2), "{requests:?}");
     assert_eq!(
@@ -77,7 +78,7 @@ async fn an_idle_cluster_sends_at_most_two_requests_a_minute_and_still_finds_a_l
     );
 
     bucket.lock().objects.clear();
-    sleep(MINUTE - Duration::from_secs(15)).await;
+    cluster.skip(MINUTE).await;
     cluster.alarm(leader, Some("had a gap")).await;
     let has_base = || async { bucket.lock().names(".base").len() == 1 };
     cluster.until("a new base", has_base).await;
@@ -90,9 +91,9 @@ async fn a_write_every_ten_seconds_costs_few_listings_and_refused_puts_back_off(
     bucket.lock().requests.clear();
     for number in 0..6 {
         cluster.space(&format!("house-{number}"), 1).await;
-        sleep(MINUTE / 6).await;
+        cluster.known_to_be_shipped().await;
+        cluster.pass(MINUTE / 6).await;
     }
-    cluster.known_to_be_shipped().await;
     let requests = bucket.lock().requests.clone();
     assert!(bucket.lock().count("LIST") <= 2, "{requests:?}");
     assert!(bucket.lock().count("PUT") >= 6, "{requests:?}");
@@ -103,14 +104,16 @@ async fn a_write_every_ten_seconds_costs_few_listings_and_refused_puts_back_off(
     bucket.lock().refuses_puts = true;
     bucket.lock().requests.clear();
     cluster.space("refused", 1).await;
-    sleep(MINUTE / 3).await;
+    cluster.pass(MINUTE / 3).await;
+    let has_retried = || async { bucket.lock().requests.len() >= 2 };
+    cluster.until("the leader tries again", has_retried).await;
     let requests = bucket.lock().requests.clone();
     assert!((2..=10).contains(&requests.len()), "{requests:?}");
     cluster
         .alarm(cluster.leader().await, Some("AccessDenied"))
         .await;
     bucket.lock().refuses_puts = false;
-    cluster.known_to_be_shipped().await;
+    cluster.hurried(cluster.known_to_be_shipped()).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -125,13 +128,17 @@ async fn checksums_are_sent_unless_turned_off_and_renewed_credentials_need_no_re
 
     bucket.lock().access_key = Some("second");
     cluster.space("one", 1).await;
-    cluster.alarm(1, Some("InvalidAccessKeyId")).await;
+    cluster
+        .hurried(cluster.alarm(1, Some("InvalidAccessKeyId")))
+        .await;
     cluster.set_access_key("second");
-    cluster.shipped().await;
+    cluster.hurried(cluster.shipped()).await;
 
     bucket.lock().wants_checksum = Some(false);
     cluster.space("two", 1).await;
-    cluster.alarm(1, Some("check backup.s3_checksums")).await;
+    cluster
+        .hurried(cluster.alarm(1, Some("check backup.s3_checksums")))
+        .await;
     cluster.terminate(1);
     cluster.change_settings("[backup]\n", "[backup]\ns3_checksums = false\n");
     cluster.spawn_for_s3(1);

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, fs, time::Duration};
 
-use jiff::{Timestamp, ToSpan};
+use jiff::{SignedDuration, Timestamp, ToSpan};
 use mesto_testing::folders;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -225,13 +225,16 @@ async fn a_display_and_a_member_cannot_both_have_the_room() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[cfg_attr(not(debug_assertions), ignore = "a release build has no test clock")]
 async fn approving_and_expiry_have_one_winner() {
-    let cluster = Cluster::start("").await;
-    let rooms = cluster.try_space("many", 12).await.expect("a space");
+    const RACES: usize = 12;
+    // The clocks will jump by less than this, which the nodes then take for no fault.
+    let cluster = Cluster::start("max_clock_skew_ms = 600000").await;
+    let rooms = cluster.try_space("many", RACES + 1).await.expect("a space");
     let anna = cluster.people("anna", rooms.len()).await;
-    // The space opens at the next whole minute, in a time zone where that is about noon.
+    // The space opens at a whole minute, in a time zone where that is about noon.
     let start =
-        Timestamp::from_second((Timestamp::now().as_second() + 10) / 60 * 60 + 60).expect("a time");
+        Timestamp::from_second(Timestamp::now().as_second() / 60 * 60 + 180).expect("a time");
     let utc = start.to_zoned(jiff::tz::TimeZone::UTC);
     let hours = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map(|day| {
         (
@@ -244,41 +247,45 @@ async fn approving_and_expiry_have_one_winner() {
     });
     let space = json!({"time_zone": format!("Etc/GMT{:+}", utc.hour() - 12), "opening_hours": serde_json::Map::from_iter(hours), "rules": {"approval": true}});
     change(&cluster, "/admin/spaces/many", &space).await;
+    let mut requests = Vec::new();
+    for (room, person) in rooms.iter().zip(&anna) {
+        let wish = json!({"desk": room, "starts_at": start.to_string()});
+        requests.push(
+            cluster
+                .post(1, "/bookings", &person.token, &wish)
+                .await
+                .body,
+        );
+    }
+    let ahead = Timestamp::now().duration_until(start) - SignedDuration::from_secs(1);
+    for id in cluster.ids() {
+        cluster.set_wall_clock(id, ahead);
+    }
+    let decided = async |number: usize| {
+        let path = path(&requests[number], "");
+        let shown = async || cluster.get(2, &path, &anna[number].token).await.body;
+        let is_decided = || async { shown().await["approval"] != "pending" };
+        cluster.until("it is decided", is_decided).await;
+        shown().await
+    };
     let race = async |number: usize| {
-        let wish = json!({"desk": rooms[number], "starts_at": start.to_string()});
-        let request = cluster
-            .post(1, "/bookings", &anna[number].token, &wish)
-            .await
-            .body;
-        let at = start + (i64::try_from(number).expect("small") * 10 - 80).milliseconds();
+        let at = start - ahead + (i64::try_from(number).expect("small") * 10 - 80).milliseconds();
         tokio::time::sleep(
             Duration::try_from(Timestamp::now().duration_until(at)).unwrap_or_default(),
         )
         .await;
-        let approved = cluster
-            .post(
-                cluster.ids()[number % 3],
-                &path(&request, "/approve"),
-                OPERATOR,
-                &json!({}),
-            )
-            .await;
-        let shown = async || {
-            cluster
-                .get(2, &path(&request, ""), &anna[number].token)
-                .await
-                .body
-        };
-        cluster
-            .until("it is decided", || async {
-                shown().await["approval"] != "pending"
-            })
-            .await;
+        let (node, approve) = (
+            cluster.ids()[number % 3],
+            path(&requests[number], "/approve"),
+        );
+        let approved = cluster.post(node, &approve, OPERATOR, &json!({})).await;
         assert_eq!(
-            shown().await["status"] == "active",
+            decided(number).await["status"] == "active",
             approved.status == 200,
             "{approved:?}"
         );
     };
-    futures_util::future::join_all((0..rooms.len()).map(race)).await;
+    futures_util::future::join_all((0..RACES).map(race)).await;
+    // Nobody has approved the last request, so it shows that the others were near their expiry.
+    assert_eq!(decided(RACES).await["approval"], "declined");
 }
