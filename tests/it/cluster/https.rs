@@ -2,8 +2,10 @@
 
 use std::fs;
 use std::path::Path;
+use std::sync::LazyLock;
 use std::time::Duration;
 
+use jiff::{Timestamp, tz::TimeZone};
 use mesto::config::{Config, ConfigError};
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, IsCa, KeyPair, date_time_ymd};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -33,7 +35,7 @@ impl Site {
         let cluster = Cluster::prepare(size, &format!("{FILES}{more}"));
         let site = Self { cluster, authority };
         site.write("ca.pem", &site.authority.pem());
-        site.issue(2040);
+        site.issue(year_after(2));
         site
     }
 
@@ -102,6 +104,12 @@ fn new_key() -> KeyPair {
     KeyPair::generate().expect("a key")
 }
 
+/// The year that is `years` after the one in which this run began.
+fn year_after(years: i32) -> i32 {
+    static BEGAN: LazyLock<Timestamp> = LazyLock::new(Timestamp::now);
+    i32::from(BEGAN.to_zoned(TimeZone::UTC).year()) + years
+}
+
 fn start_of(year: i32) -> i64 {
     date_time_ymd(year, 1, 1).unix_timestamp()
 }
@@ -137,11 +145,11 @@ async fn clients_get_https_and_a_reload_takes_only_a_good_certificate() {
     site.reload("is damaged or cut off").await;
     site.issue(2020);
     site.reload("is not valid now").await;
-    assert_eq!(site.expiry_s().await, start_of(2040));
+    assert_eq!(site.expiry_s().await, start_of(year_after(2)));
     // From 2050 on, a certificate writes its dates in another form.
-    site.issue(2060);
+    site.issue(year_after(30));
     site.reload("applied=\"tls.cert_file, tls.key_file\"").await;
-    assert_eq!(site.expiry_s().await, start_of(2060));
+    assert_eq!(site.expiry_s().await, start_of(year_after(30)));
 
     let mut rest = Vec::new();
     let closed = tokio::time::timeout(Duration::from_secs(30), stalled.read_to_end(&mut rest));
@@ -189,7 +197,7 @@ async fn commands_verify_nodes_that_they_know_by_ip_address() {
     }
 
     // The file is renewed, and the nodes still have the old certificate: only its authority can vouch for it.
-    site.issue(2041);
+    site.issue(year_after(3));
     site.fails(&["cluster", "status", "--check"], "--ca-file");
     cluster.done(&["cluster", "status", "--check", "--ca-file", &ca]);
 }

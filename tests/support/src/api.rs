@@ -1,5 +1,6 @@
 //! An API client for tests of real clusters.
 
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
@@ -194,12 +195,13 @@ impl Cluster {
         must(self.try_space(slug, desks).await);
     }
 
-    /// Free cells of a space on one day, `days` days from tomorrow: none of them begins while a test runs, not at midnight either.
+    /// Free cells of a space on one day, `days` days after the first day that begins at least six hours after this run began. So no
+    /// cell begins while a test runs, and `days` names the same date before and after midnight.
     pub async fn cells(&self, slug: &str, days: i64, token: &str) -> Vec<Cell> {
-        let date = jiff::Zoned::now()
-            .with_time_zone(jiff::tz::TimeZone::UTC)
-            .date()
-            + jiff::Span::new().days(days + 1);
+        #[expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
+        static BEGAN: LazyLock<jiff::Timestamp> = LazyLock::new(jiff::Timestamp::now);
+        let moment = *BEGAN + jiff::SignedDuration::from_hours(6 + 24 * (days + 1));
+        let date = moment.to_zoned(jiff::tz::TimeZone::UTC).date();
         let path = format!("/spaces/{slug}/availability?date={date}");
         let day = self.get(self.running()[0], &path, token).await;
         assert_eq!(day.status, 200, "{day:?}");
