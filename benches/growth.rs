@@ -7,6 +7,7 @@
 //! cargo bench --bench growth -- --sizes 10000,100000,1000000
 //! ```
 
+#![expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
 #![expect(clippy::print_stdout, reason = "a report is what this is for")]
 
 use std::fs;

@@ -142,6 +142,10 @@ impl Store for Directory {
             let name = entry.file_name();
             let name = name.to_string_lossy();
             let modified = entry.metadata().and_then(|metadata| metadata.modified());
+            #[expect(
+                clippy::disallowed_methods,
+                reason = "the machine's clock dated the file"
+            )]
             let age = modified.ok().and_then(|at| at.elapsed().ok());
             if name.starts_with(PARTIAL_PREFIX) && age > Some(PARTIAL_MAX_AGE) {
                 self.remove(&[&name])?;

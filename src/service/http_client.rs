@@ -18,6 +18,7 @@ pub(crate) fn tls() -> ClientConfig {
 }
 
 /// A client without redirects and without proxies from the environment, which would lead to unchecked addresses.
+#[expect(clippy::disallowed_methods, reason = "it replaces the defaults")]
 pub(crate) fn builder(tls: ClientConfig) -> ClientBuilder {
     Client::builder()
         .tls_backend_preconfigured(tls)

@@ -13,6 +13,8 @@
 //!
 //! Not here: what the keys mean, and whether an empty database is a fresh one (`data_dir.rs`).
 
+#![expect(clippy::disallowed_types, reason = "this is the adapter")]
+
 use std::fs;
 use std::path::Path;
 use std::sync::Arc;

@@ -17,6 +17,7 @@
 //!
 //! Without arguments, as `cargo test` runs it, it takes some twenty seconds with faults that need nothing special.
 
+#![expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
 #![expect(
     clippy::print_stdout,
     clippy::print_stderr,

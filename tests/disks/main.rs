@@ -6,6 +6,7 @@
 //! Without arguments, as `cargo test` calls it, only the checks check themselves: the rest needs a release build, and
 //! the cuts need root.
 
+#![expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
 #![expect(
     clippy::print_stdout,
     reason = "what a run does is shown where it is run"

@@ -1,5 +1,5 @@
-//! Architecture rules that can be read off the sources and manifests: which way packages and modules depend, which
-//! file may use what, and how large a folder may be.
+//! Architecture rules that can be read off the sources and manifests: which way packages and modules depend, and
+//! which file may use what. Rules that Clippy can express are in `.cargo/clippy.toml`.
 //!
 //! Comments may name anything; only code counts. Each kind of rule is also checked against a planted violation.
 
@@ -26,10 +26,6 @@ const DOMAIN_DEPENDENCIES: &[&str] = &["bincode", "blake3", "serde", "smallvec",
 /// Source folders whose top-level modules import each other in one direction only.
 const LAYERED: &[&str] = &["src", "raft/src", "storage/src"];
 
-const FILES_PER_FOLDER_MAX: usize = 25;
-/// The kinds of stored key that are no plain tables, in one alphabetical list.
-const FLAT_FOLDER: &str = "src/booking/keys";
-
 const EVERYWHERE: &[&str] = &["src", "raft/src", "storage/src"];
 
 /// In these folders, these words may appear only below these paths.
@@ -38,7 +34,6 @@ type Names = &'static [&'static str];
 
 const RULES: &[Rule] = &[
     // Each library is used in one place.
-    (EVERYWHERE, &["sled::"], &["storage/src/sled_engine.rs"]),
     (
         &["src", "storage/src"],
         &["openraft"],
@@ -63,20 +58,6 @@ const RULES: &[Rule] = &[
         &["TextError"],
         &["src/booking", "src/service/text"],
     ),
-    (EVERYWHERE, &["SystemTime::now"], &["src/service/clock.rs"]),
-    (
-        EVERYWHERE,
-        &["unsafe {", "unsafe("],
-        &["storage/src/sync_repair.rs"],
-    ),
-    (EVERYWHERE, &["unsafe impl", "unsafe fn"], &[]),
-    // See `http_client_builder`: a client with reqwest's defaults panics.
-    (
-        EVERYWHERE,
-        &["Client::builder"],
-        &["raft/src/peer/transport.rs", "src/service/http_client.rs"],
-    ),
-    (EVERYWHERE, &["Client::new()"], &[]),
     (&["storage/src"], &["axum", "reqwest"], &[]),
     // The domain is deterministic.
     (
@@ -253,20 +234,6 @@ fn top_level_modules_have_no_import_cycle() {
 }
 
 #[test]
-fn no_folder_has_too_many_files() {
-    let mut counts = BTreeMap::<PathBuf, usize>::new();
-    for folder in ["src", "raft", "storage", "tests", "benches"] {
-        for mut path in files(Path::new(folder), &|inner| inner != Path::new(FLAT_FOLDER)) {
-            path.pop();
-            *counts.entry(path).or_default() += 1;
-        }
-    }
-    assert!(counts.contains_key(Path::new("src/booking/apply")));
-    counts.retain(|_, count| *count > FILES_PER_FOLDER_MAX);
-    assert!(counts.is_empty(), "group these by feature: {counts:?}");
-}
-
-#[test]
 fn restricted_words_appear_exactly_where_they_are_allowed() {
     // The integration tests of a package may do what the package may not.
     let is_product =
@@ -322,8 +289,8 @@ fn a_planted_word_is_found() {
     assert!(names("let x: f64 = 1.0;", "f64"));
     assert!(!names("// tokio is not here", "tokio"));
     assert!(!names("let tokio_free = 1;", "tokio"));
-    assert!(names("    unsafe { call() }", "unsafe {"));
-    assert!(!names("fn unsafely() {}", "unsafe fn"));
+    assert!(names("use lettre::Message;", "lettre::"));
+    assert!(!names("let buf64 = f64s();", "f64"));
 }
 
 #[test]

@@ -1,5 +1,10 @@
 //! The one integration binary.
 
+#![expect(
+    clippy::disallowed_methods,
+    reason = "tests of real nodes read the real time, and build their own clients"
+)]
+
 mod absences;
 mod api;
 mod cluster;

@@ -221,6 +221,7 @@ struct Pool {
 ///
 /// The webhook client enables TLS in reqwest for the whole workspace. After that `reqwest::Client::new()` panics without a
 /// crypto provider, and with one it reads the system's certificates.
+#[expect(clippy::disallowed_methods, reason = "it replaces the defaults")]
 pub fn http_client_builder() -> reqwest::ClientBuilder {
     // This fails only if a provider is installed already.
     let _ = rustls::crypto::ring::default_provider().install_default();

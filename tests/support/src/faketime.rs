@@ -29,6 +29,7 @@ impl Faketime {
         date.env("LD_PRELOAD", &library).env("FAKETIME", "+3600s");
         let printed = String::from_utf8(date.arg("+%s").output().ok()?.stdout).ok()?;
         let faked_s: i64 = printed.trim().parse().ok()?;
+        #[expect(clippy::disallowed_methods, reason = "it compares with the real time")]
         let offset_s = faked_s - jiff::Timestamp::now().as_second();
         (3_500..3_700)
             .contains(&offset_s)
