@@ -62,12 +62,10 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
         let day = service.day(ctx.caller(), local, slug, WhichDay::Next, None);
         days.push(day.await?.value);
     }
+    let days = sorted_by_name(days, |day| day.space.details.name.as_str());
     let locale = &ctx.locale;
     let main = match ctx.member() {
-        Ok(member) => {
-            let days = sorted_by_name(days, |day| day.space.details.name.as_str());
-            member_main(&ctx, member, &days).await?
-        }
+        Ok(member) => member_main(&ctx, member, &days).await?,
         Err(_) => anonymous_main(&ctx, &days, erased),
     };
     let page = Page::new(locale.t("start-title"), NavItem::Home, main);
