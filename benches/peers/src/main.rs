@@ -29,6 +29,8 @@ mod reads;
 mod report;
 mod results;
 mod runner;
+#[path = "../../../src/cli/load/setup.rs"]
+mod setup;
 mod token;
 
 use std::path::PathBuf;

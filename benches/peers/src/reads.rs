@@ -19,11 +19,12 @@ use crate::drive::{Answer, Client, Spans, drive, quantile_us};
 use crate::http::{Http, Request};
 use crate::peers::etcd::Etcd;
 use crate::peers::mesto_cluster::MestoCluster;
-use crate::peers::mesto_fixture::{Shape, make_space, send, tokens_of};
+use crate::peers::mesto_fixture::{Caller, send, sign_all_in};
 use crate::peers::{Place, in_turn};
 use crate::plan::{Booking, Cell, Fixture, Pattern, Way};
 use crate::procs::{cpu_of, own_cpu};
 use crate::results::{Machine, count};
+use crate::setup::Space;
 
 pub(crate) use watchers::Watched;
 
@@ -214,16 +215,21 @@ pub(crate) struct Halls {
 impl Halls {
     async fn prepare(cluster: &MestoCluster) -> anyhow::Result<Self> {
         let addresses = cluster.addresses();
-        let operator = cluster.operator()?;
-        let mut http = Http::new(&cluster.leader().await?);
+        let (leader, token) = (cluster.leader().await?, cluster.operator()?);
+        let operator = Caller {
+            address: &leader,
+            token: Some(&token),
+        };
+        let mut http = Http::new(&leader);
         let date = (Utc::now().date_naive() + Days::new(1)).to_string();
         let sizes = [40, 1_000];
         let takers: u32 = sizes.iter().map(|desks| desks / TAKEN).sum();
-        let mut tokens = tokens_of(&addresses[0], takers + 2).await?;
+        let sessions = sign_all_in(&addresses[0], takers + 2).await?;
+        let mut tokens = Vec::from_iter(sessions.into_iter().map(|it| it.access));
         let (changer, reader) = (tokens.pop(), tokens.pop());
         let mut free = Vec::new();
         for desks in sizes {
-            let ids = make_space(&mut http, &operator, shape(desks), desks).await?;
+            let (_, ids) = shape(desks).put(&operator).await?;
             let taken = tokens.split_off(tokens.len() - (desks / TAKEN) as usize);
             for (token, desk) in taken.iter().zip(&ids) {
                 let body = booking(&date, desk, WORKDAY);
@@ -326,11 +332,13 @@ async fn book(http: &mut Http, token: &str, body: &Value) -> anyhow::Result<Stri
         .to_owned())
 }
 
-fn shape(desks: u32) -> Shape {
-    Shape {
+fn shape(desks: u32) -> Space<'static> {
+    Space {
         slug: if desks > 40 { "large" } else { "small" },
-        slot_minutes: 60,
+        desks: desks.into(),
+        slot_s: 3_600,
         hours: WORKDAY,
+        is_furnished: false,
     }
 }
 

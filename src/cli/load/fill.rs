@@ -17,9 +17,10 @@ use serde_json::{Value, json};
 use super::{
     LoadArgs,
     counters::Counters,
-    fixture::{Fixture, SLOT_S, SLOTS, rfc3339},
+    fixture::{Fixture, rfc3339},
     mix::Kind,
     report::Summary,
+    setup::{SLOT_S, SLOTS},
     tally::{Outcome, Sample, Tally},
     view::show,
 };

@@ -6,32 +6,26 @@
 
 use std::collections::VecDeque;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use anyhow::{Context as _, ensure};
+use anyhow::Context as _;
 use futures_util::{StreamExt as _, TryStreamExt as _};
 use mesto_service::clock::{Clock as _, SystemClock};
 use parking_lot::Mutex;
 use serde_json::{Value, json};
 
 use super::LoadArgs;
+use super::setup::{ALWAYS_OPEN, Api, REGISTER_AT_ONCE, SLOT_S, SLOTS, Space, Tokens, first_slot};
 use crate::{
     cli::{Client, ClientError, Method, Transport, demo},
     config::Address,
 };
 
-/// Short slots, so that a user can book often: at most one booking per user and slot.
-pub(super) const SLOT_S: i64 = 15 * 60;
-/// How many days of slots are used; below the booking window of the space, so that a run over
-/// midnight stays inside it.
-const DAYS: i64 = 360;
-const DAYS_AHEAD: u32 = 366;
-const DAY_S: i64 = 24 * 3_600;
-/// The slots that a run may use.
-pub(super) const SLOTS: i64 = DAYS * DAY_S / SLOT_S;
-const DESKS_PER_HALL: u64 = 50;
-/// Passwords are hashed on the nodes' cores; more at a time would only queue there.
-const REGISTER_AT_ONCE: usize = 8;
+impl Api for Client {
+    async fn call(&self, method: &str, path: &str, body: Option<&Value>) -> anyhow::Result<Value> {
+        Ok(self.expect(method.parse()?, path, body).await?)
+    }
+}
 
 /// The space, users and nodes that a run uses.
 #[derive(Debug)]
@@ -59,19 +53,6 @@ pub(super) struct User {
     pub(super) held: Mutex<VecDeque<(String, usize, i64)>>,
 }
 
-struct Tokens {
-    access: String,
-    refresh: String,
-    since: Instant,
-    lifetime: Duration,
-}
-
-impl std::fmt::Debug for Tokens {
-    fn fmt(&self, formatter: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        formatter.write_str("[redacted]")
-    }
-}
-
 impl User {
     pub(super) fn token(&self) -> String {
         self.tokens.lock().access.clone()
@@ -87,10 +68,7 @@ impl User {
 
     /// Gets new tokens when half of their life is over.
     pub(super) async fn refresh_if_due(&self, client: &Client) -> anyhow::Result<()> {
-        self.refresh_if(client, |tokens| {
-            tokens.since.elapsed() >= tokens.lifetime / 2
-        })
-        .await
+        self.refresh_if(client, Tokens::are_due).await
     }
 
     /// Gets new tokens after `refused` was revoked, unless another request has got them already.
@@ -106,58 +84,27 @@ impl User {
     ) -> anyhow::Result<()> {
         // A refresh token that is used twice ends its session.
         let _turn = self.refreshing.lock().await;
-        let refresh = {
-            let tokens = self.tokens.lock();
-            if !is_due(&tokens) {
-                return Ok(());
-            }
-            tokens.refresh.clone()
-        };
-        let body = json!({ "refresh_token": refresh });
-        let session = client
-            .expect(Method::POST, "/api/v1/sessions/refresh", Some(&body))
-            .await?;
-        *self.tokens.lock() = Tokens::of(&session)?;
+        let tokens = self.tokens.lock().clone();
+        if is_due(&tokens) {
+            let next = tokens.refresh(client).await?;
+            *self.tokens.lock() = next;
+        }
         Ok(())
-    }
-}
-
-impl Tokens {
-    fn of(session: &Value) -> anyhow::Result<Self> {
-        let text = |name: &str| {
-            session[name]
-                .as_str()
-                .map(str::to_owned)
-                .with_context(|| format!("the session has no {name}"))
-        };
-        Ok(Self {
-            access: text("access_token")?,
-            refresh: text("refresh_token")?,
-            since: Instant::now(),
-            lifetime: Duration::from_secs(session["expires_in"].as_u64().unwrap_or(300)),
-        })
     }
 }
 
 /// Creates or finds the space and the users.
 pub(super) async fn prepare(args: &LoadArgs, operator: &Client) -> anyhow::Result<Fixture> {
     let slug = format!("load-{}", args.desks);
-    let path = format!("/api/v1/admin/spaces/{slug}");
-    operator
-        .expect(Method::PUT, &path, Some(&space_document(&slug, args.desks)))
-        .await
-        .context("the space under load could not be created")?;
-    let space = operator
-        .expect(Method::GET, &format!("/api/v1/spaces/{slug}"), None)
-        .await?;
-    let (halls, desks) = halls_and_desks(&space)?;
-    let wanted = usize::try_from(args.desks)?;
-    ensure!(
-        desks.len() == wanted,
-        "the space {slug} has {} desks instead of {wanted}",
-        desks.len()
-    );
-    let first_slot = first_slot();
+    let space = Space {
+        slug: &slug,
+        desks: args.desks,
+        slot_s: SLOT_S,
+        hours: ALWAYS_OPEN,
+        is_furnished: true,
+    };
+    let (halls, desks) = space.put(operator).await?;
+    let first_slot = first_slot(i64::try_from(SystemClock.now_ms() / 1_000)?);
     let users = users(args, operator, first_slot).await?;
     Ok(Fixture {
         slug,
@@ -168,84 +115,6 @@ pub(super) async fn prepare(args: &LoadArgs, operator: &Client) -> anyhow::Resul
         nodes: operator.nodes().to_vec(),
         transport: operator.transport().clone(),
     })
-}
-
-fn first_slot() -> i64 {
-    let now_s = i64::try_from(SystemClock.now_ms() / 1_000).expect("the year is below 292 billion");
-    (now_s / DAY_S + 1) * DAY_S / SLOT_S
-}
-
-/// The space under load, as `PUT /admin/spaces/{slug}` takes it.
-fn space_document(slug: &str, desks: u64) -> Value {
-    let halls: Vec<Value> = (0..desks.div_ceil(DESKS_PER_HALL))
-        .map(|hall| hall_document(hall, desks))
-        .collect();
-    let always = json!([["00:00", "24:00"]]);
-    let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
-    let hours: serde_json::Map<String, Value> = days
-        .into_iter()
-        .map(|day| (day.to_owned(), always.clone()))
-        .collect();
-    json!({
-        "slug": slug,
-        "name": format!("Load, {desks} desks"),
-        "time_zone": "Etc/UTC",
-        "slot_minutes": SLOT_S / 60,
-        "opening_hours": hours,
-        "closures": [],
-        "rules": { "days_ahead": DAYS_AHEAD },
-        "halls": halls,
-    })
-}
-
-fn hall_document(hall: u64, desks: u64) -> Value {
-    let first = hall * DESKS_PER_HALL;
-    let last = (first + DESKS_PER_HALL).min(desks);
-    let desks: Vec<Value> = (first..last)
-        .map(|desk| {
-            let place = desk - first;
-            json!({
-                "label": format!("L-{:04}", desk + 1),
-                "x": 60 + place % 10 * 120,
-                "y": 60 + place / 10 * 120,
-                "rotation": 0,
-                "zone": "Load",
-                "features": ["monitor"],
-                "active": true,
-            })
-        })
-        .collect();
-    json!({
-        "name": format!("Hall {}", hall + 1),
-        "plan": { "width": 1260, "height": 660, "walls": [], "labels": [] },
-        "zones": [{ "name": "Load", "kind": "quiet" }],
-        "desks": desks,
-    })
-}
-
-fn halls_and_desks(space: &Value) -> anyhow::Result<(Vec<String>, Vec<String>)> {
-    let halls = space["halls"]
-        .as_array()
-        .context("the space has no halls")?;
-    let id = |object: &Value| {
-        object["id"]
-            .as_str()
-            .map(str::to_owned)
-            .context("an id is missing")
-    };
-    let hall_ids = halls.iter().map(id).collect::<anyhow::Result<Vec<_>>>()?;
-    let mut desks = Vec::new();
-    for desk in halls
-        .iter()
-        .flat_map(|hall| hall["desks"].as_array().into_iter().flatten())
-    {
-        desks.push((
-            desk["label"].as_str().unwrap_or_default().to_owned(),
-            id(desk)?,
-        ));
-    }
-    desks.sort();
-    Ok((hall_ids, desks.into_iter().map(|(_label, id)| id).collect()))
 }
 
 async fn users(args: &LoadArgs, operator: &Client, first_slot: i64) -> anyhow::Result<Vec<User>> {
@@ -382,35 +251,6 @@ pub(super) fn rfc3339(seconds: i64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_space_has_every_desk_once() {
-        for desks in [1, 50, 51, 200] {
-            let document = space_document("load-x", desks);
-            let mut labels: Vec<String> = document["halls"]
-                .as_array()
-                .expect("halls")
-                .iter()
-                .flat_map(|hall| hall["desks"].as_array().expect("desks").iter())
-                .map(|desk| desk["label"].as_str().expect("a label").to_owned())
-                .collect();
-            labels.sort();
-            labels.dedup();
-            assert_eq!(labels.len() as u64, desks);
-        }
-    }
-
-    #[test]
-    fn desks_come_in_the_order_of_their_labels() {
-        let space = json!({ "halls": [
-            { "id": "hal_2", "desks": [{ "id": "dsk_b", "label": "L-0002" }] },
-            { "id": "hal_1", "desks": [{ "id": "dsk_a", "label": "L-0001" }] },
-        ]});
-        let (halls, desks) = halls_and_desks(&space).expect("sound");
-        assert_eq!(halls, ["hal_2", "hal_1"]);
-        assert_eq!(desks, ["dsk_a", "dsk_b"]);
-        assert!(halls_and_desks(&json!({})).is_err());
-    }
 
     #[test]
     fn run_resumes_where_the_last_one_stopped() {

@@ -27,6 +27,7 @@ mod fixture;
 mod mix;
 mod report;
 mod schedule;
+mod setup;
 mod tally;
 mod view;
 mod work;

@@ -7,8 +7,9 @@ use rand::rngs::StdRng;
 use serde::Deserialize;
 
 use super::calls::{Call, Nodes};
-use super::fixture::{Fixture, SLOT_S, SLOTS, rfc3339};
+use super::fixture::{Fixture, rfc3339};
 use super::mix::{Kind, Mix};
+use super::setup::{SLOT_S, SLOTS};
 use super::tally::{Outcome, Sample, Tally};
 use super::{LoadArgs, Pattern};
 use crate::cli::Client;

@@ -7,7 +7,7 @@ use anyhow::{Context as _, bail};
 use serde_json::Value;
 
 use super::mesto_cluster::MestoCluster;
-use super::mesto_fixture::MestoFixture;
+use super::mesto_fixture::{Caller, MestoFixture};
 use super::{BOTH_PATTERNS, BOTH_WAYS, Peer, Place, SharedFixture, in_turn};
 use crate::counter::WHAT;
 use crate::drive::{Answer, Client};
@@ -43,9 +43,12 @@ impl Mesto {
             cells: 0,
             commit: commit.to_owned(),
         };
-        let operator = mesto.cluster.operator()?;
-        let leader = mesto.cluster.leader().await?;
-        let prepared = MestoFixture::make(&leader, &operator, fixture).await?;
+        let token = mesto.cluster.operator()?;
+        let operator = Caller {
+            address: &mesto.cluster.leader().await?,
+            token: Some(&token),
+        };
+        let prepared = MestoFixture::make(operator, fixture).await?;
         mesto.prepared = Some(prepared);
         Ok(mesto)
     }
@@ -71,11 +74,10 @@ impl Peer for Mesto {
     async fn clients(&mut self, cell: Cell) -> anyhow::Result<Vec<MestoClient>> {
         let leader = self.cluster.leader().await?;
         let prepared = self.prepared.as_mut().context("there is no fixture yet")?;
-        prepared.renew_if_due(&leader).await?;
         let shared = Arc::new(Shared {
             desks: prepared.desks.clone(),
-            tokens: prepared.tokens(),
-            instants: prepared.instants(),
+            tokens: prepared.tokens(&leader).await?,
+            instants: prepared.instants.clone(),
         });
         self.cells += 1;
         let targets = match cell.way {
