@@ -287,7 +287,9 @@ async fn demo(args: &DemoArgs) -> anyhow::Result<ExitCode> {
     }
     let mut lines = crate::cli::demo::fill(&client).await?;
     if args.large {
-        lines.extend(crate::cli::demo::large::fill(&client, args.scale.into()).await?);
+        let config = args.cluster.load_config().ok();
+        let mailbox = config.as_ref().and_then(demo::Mailbox::of);
+        lines.extend(demo::large::fill(&client, mailbox, args.scale.into()).await?);
     }
     for line in lines {
         say(&line);

@@ -2,14 +2,18 @@
 //!
 //! Nobody can sign in as one of its members: they have no password, or a random one that is not kept.
 
-use anyhow::{Context as _, ensure};
-use jiff::{Timestamp, Zoned};
+use anyhow::Context as _;
+use jiff::{Timestamp, Zoned, civil::Date};
+use mesto_service::clock::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 
-use super::{ADMIN, bookings, label, members, memberships, row, wall, zone};
+use super::members::{self, Member};
+use super::requests::{self, Boardroom};
+use super::{ADMIN, MEMBER, Mailbox, bookings, imports, label, memberships, row, wall, zone};
 use crate::cli::{Client, ClientError, Method, client::new_key};
 
 pub const SPACE: &str = "foundry";
+/// The pages list spaces by name, so this one comes before the small example.
 pub(super) const NAME: &str = "Foundry Coworking";
 
 /// Each floor with the letter of its desks and the number of its desks in a row.
@@ -18,9 +22,13 @@ const FLOORS: [(&str, &str, u32); 3] = [
     ("First floor", "F", 12),
     ("Second floor", "S", 14),
 ];
-const ROOMS: [(&str, u32); 5] = [
-    ("Anvil", 12),
-    ("Bellows", 8),
+/// The room that needs approval, and that the public can ask for.
+pub(super) const BOARDROOM: &str = "Anvil";
+pub(super) const DISPLAY_ROOM: &str = "Bellows";
+/// Each room with its capacity.
+pub(super) const ROOMS: [(&str, u32); 5] = [
+    (BOARDROOM, 12),
+    (DISPLAY_ROOM, 8),
     ("Crucible", 6),
     ("Ember", 4),
     ("Forge", 4),
@@ -45,7 +53,11 @@ const SHOWN: usize = 12;
 const ASSIGNED: usize = 8;
 
 /// Adds the space unless it exists, and returns lines of text that describe the actions. `scale` multiplies members and floors.
-pub async fn fill(client: &Client, scale: usize) -> anyhow::Result<Vec<String>> {
+pub async fn fill(
+    client: &Client,
+    mailbox: Option<Mailbox>,
+    scale: usize,
+) -> anyhow::Result<Vec<String>> {
     let path = format!("/api/v1/admin/spaces/{SPACE}");
     if client
         .send(Method::GET, &format!("{path}/export"), None)
@@ -54,7 +66,9 @@ pub async fn fill(client: &Client, scale: usize) -> anyhow::Result<Vec<String>> 
     {
         return Ok(vec![format!("the space {SPACE} exists")]);
     }
-    let now = late_morning()?;
+    let now = late_morning(Timestamp::from_millisecond(
+        SystemClock.now_ms().try_into()?,
+    )?)?;
     let space = client
         .expect(Method::PUT, &path, Some(&space(&now, scale)))
         .await?;
@@ -63,48 +77,126 @@ pub async fn fill(client: &Client, scale: usize) -> anyhow::Result<Vec<String>> 
     client
         .expect(Method::PATCH, "/api/v1/admin/settings", Some(&settings))
         .await?;
-    let members = members::members(300 * scale);
-    for member in &members[..SHOWN] {
-        show_on_plan(client, member).await?;
-    }
-    import(client, "members", members::csv(&members)).await?;
-
     let halls = space["halls"].as_array().into_iter().flatten();
-    let desks = halls.flat_map(|hall| hall["desks"].as_array()).flatten();
-    let mut desks: Vec<&Value> = desks.filter(|desk| desk["kind"] != "room").collect();
-    let (members, owners) = members.split_at(members.len() - ASSIGNED);
-    for (desk, owner) in desks.drain(..ASSIGNED).zip(owners) {
-        let path = format!(
-            "/api/v1/admin/desks/{}",
-            desk["id"].as_str().unwrap_or_default()
-        );
-        client
-            .expect(
-                Method::PATCH,
-                &path,
-                Some(&json!({ "assigned_to": owner.email })),
-            )
-            .await?;
-    }
-    let labels: Vec<String> = desks
-        .iter()
-        .filter_map(|desk| Some(desk["label"].as_str()?.to_owned()))
-        .collect();
-    let file = bookings::csv(now.date(), members, &labels, &ROOMS.map(|(name, _)| name));
-    let booked = import(client, &format!("bookings?space={SPACE}"), file).await?;
-    memberships::fill(client, now.date(), members).await?;
+    let places = halls.flat_map(|hall| hall["desks"].as_array()).flatten();
+    let (rooms, desks): (Vec<&Value>, Vec<&Value>) = places.partition(|it| it["kind"] == "room");
+    let room_id = |label: &str| {
+        let room = rooms.iter().find(|it| it["label"] == label);
+        room.and_then(|it| it["id"].as_str())
+            .context("a room of the example is missing")
+    };
+    let boardroom = Boardroom {
+        id: room_id(BOARDROOM)?,
+        now: &now,
+    };
+
+    let members = members::members(300 * scale);
+    let of_members = act_as_members(client, &members[..SHOWN], &boardroom).await?;
+    imports::all(client, "members", &members::csv(&members)).await?;
+    let (others, owners) = members.split_at(members.len() - ASSIGNED);
+    assign(client, &desks, owners).await?;
+    let booked = book(client, now.date(), others, &desks[ASSIGNED..]).await?;
+    memberships::fill(client, now.date(), others).await?;
     check_in(client, &now).await?;
-    let (members, desks) = (members.len() + ASSIGNED, labels.len() + ASSIGNED);
-    Ok(vec![format!(
-        "the space {SPACE} is created, with {members} members, {desks} desks and {booked} bookings"
-    )])
+    add_displays(client, room_id(DISPLAY_ROOM)?).await?;
+    let of_public = match &mailbox {
+        Some(mailbox) => boardroom.request_as_public(client, mailbox).await?,
+        None => 0,
+    };
+
+    let (members, desks) = (members.len(), desks.len());
+    let mut lines = vec![
+        format!(
+            "the space {SPACE} is created, with {members} members, {desks} desks and {booked} bookings"
+        ),
+        format!(
+            "{of_members} requests from members and {of_public} from the public wait for approval"
+        ),
+        format!(
+            "the room {DISPLAY_ROOM} has a display: get a code under Manage → Devices, and enter it at /display"
+        ),
+    ];
+    if of_public == 0 {
+        lines.push(
+            "requests from the public need nodes that write their emails to files on this machine"
+                .to_owned(),
+        );
+    }
+    Ok(lines)
 }
 
-/// Now, in a time zone where some members have come and others are still expected.
-fn late_morning() -> anyhow::Result<Zoned> {
-    let now = Timestamp::now();
+/// Does what only members can do for themselves: agree to be shown, and request a room. Returns the number of requests.
+async fn act_as_members(
+    client: &Client,
+    shown: &[Member],
+    boardroom: &Boardroom<'_>,
+) -> anyhow::Result<usize> {
+    let mut accepted = 0;
+    for (number, member) in shown.iter().enumerate() {
+        let Some(own) = register(client, member).await? else {
+            continue;
+        };
+        let body = json!({ "show_on_plan": true });
+        own.expect(Method::PATCH, "/api/v1/me", Some(&body)).await?;
+        if let Some(request) = requests::OF_OTHER_MEMBERS.get(number) {
+            accepted += usize::from(boardroom.request_as(&own, request).await?);
+        }
+        sign_out(&own).await?;
+    }
+    if let Some(own) = sign_in(client, MEMBER).await? {
+        let request = &requests::OF_EXAMPLE_MEMBER;
+        accepted += usize::from(boardroom.request_as(&own, request).await?);
+        sign_out(&own).await?;
+    }
+    Ok(accepted)
+}
+
+/// Assigns the first desks to these members.
+async fn assign(client: &Client, desks: &[&Value], owners: &[Member]) -> Result<(), ClientError> {
+    for (desk, owner) in desks.iter().zip(owners) {
+        let id = desk["id"].as_str().unwrap_or_default();
+        let path = format!("/api/v1/admin/desks/{id}");
+        let body = json!({ "assigned_to": owner.email });
+        client.expect(Method::PATCH, &path, Some(&body)).await?;
+    }
+    Ok(())
+}
+
+/// Imports the bookings, and returns their number. The first desk is the example member's usual one.
+async fn book(
+    client: &Client,
+    today: Date,
+    members: &[Member],
+    desks: &[&Value],
+) -> anyhow::Result<u64> {
+    let labels = Vec::from_iter(desks.iter().filter_map(|desk| desk["label"].as_str()));
+    let (usual, labels) = labels.split_first().context("the example has no desks")?;
+    let list = format!("bookings?space={SPACE}");
+    let booked = imports::all(client, &list, &bookings::of_members(today, members, labels)).await?;
+    // A row is refused if he has booked that time in the small example.
+    let own = imports::upload(client, &list, bookings::of_example_member(today, usual)).await?;
+    Ok(booked + own["created"].as_u64().unwrap_or(0))
+}
+
+async fn add_displays(client: &Client, room_id: &str) -> Result<(), ClientError> {
+    for (name, rooms) in [(DISPLAY_ROOM, vec![room_id]), ("Lobby", Vec::new())] {
+        let display = json!({ "name": name, "kind": "display", "space": SPACE, "desks": rooms, "show_titles": true });
+        client
+            .expect(Method::POST, "/api/v1/admin/devices", Some(&display))
+            .await?;
+    }
+    Ok(())
+}
+
+/// `now` in a time zone where some members have come and others are still expected.
+///
+/// Its date is that of the small example. Plans and teams hold from the latest month that has begun in any space, so a space that is
+/// still in the month before would show no used hours.
+fn late_morning(now: Timestamp) -> anyhow::Result<Zoned> {
+    let today = now.in_tz(super::TIME_ZONE)?.date();
     let zones = TIME_ZONES.iter().filter_map(|name| now.in_tz(name).ok());
     zones
+        .filter(|there| there.date() == today)
         .min_by_key(|there| (there.hour() - 11).abs().max(1))
         .context("no time zone is known")
 }
@@ -165,15 +257,23 @@ fn floor((name, letter, in_row): (&str, &str, u32), wing: usize) -> Value {
 
 fn meeting_rooms() -> Value {
     let room = |((name, people), number): ((&str, u32), u32)| {
+        let zone = if name == BOARDROOM {
+            "Boardroom"
+        } else {
+            "Small rooms"
+        };
         json!({
-            "label": name, "x": 200 + 340 * number, "y": 230, "zone": "Rooms", "kind": "room", "capacity": people,
+            "label": name, "x": 200 + 340 * number, "y": 230, "zone": zone, "kind": "room", "capacity": people,
             "size": { "width": 310, "height": 380 }, "features": ["whiteboard"],
         })
     };
     json!({
         "name": "Meeting rooms",
         "plan": { "width": 1_760, "height": 600, "walls": outline(1_760, 600), "labels": [] },
-        "zones": [{ "name": "Rooms", "kind": "meeting", "rules": { "slot_minutes": 30 } }],
+        "zones": [
+            { "name": "Small rooms", "kind": "meeting", "rules": { "slot_minutes": 30 } },
+            { "name": "Boardroom", "kind": "meeting", "rules": requests::rules() },
+        ],
         "desks": ROOMS.into_iter().zip(0..).map(room).collect::<Vec<_>>(),
     })
 }
@@ -188,20 +288,6 @@ fn outline(width: u32, height: u32) -> [Value; 5] {
         wall(0, height, left, height),
         wall(right, height, width, height),
     ]
-}
-
-/// Returns the number of created rows.
-async fn import(client: &Client, list: &str, file: String) -> anyhow::Result<u64> {
-    let node = client.nodes().first().context("there is no node")?;
-    let path = format!("/api/v1/admin/imports/{list}");
-    let answer = client.upload(node, &path, file.into()).await?;
-    ensure!(answer.is_success(), answer.refused(&Method::POST, &path));
-    ensure!(
-        answer.body["refused"] == 0,
-        "rows of the example were refused: {}",
-        answer.body["problems"][0]
-    );
-    Ok(answer.body["created"].as_u64().unwrap_or(0))
 }
 
 /// A client in a new session, unless the password is wrong.
@@ -222,8 +308,13 @@ pub(super) async fn sign_in(
         .map(|token| anonymous.with_token(token)))
 }
 
-/// Only a member can agree to be shown, so these register and sign in once.
-async fn show_on_plan(client: &Client, member: &members::Member) -> Result<(), ClientError> {
+pub(super) async fn sign_out(own: &Client) -> Result<(), ClientError> {
+    let ended = own.expect(Method::DELETE, "/api/v1/sessions/current", None);
+    ended.await.map(drop)
+}
+
+/// Registers a member with a random password, and signs in. `None` if the account exists or cannot be made.
+async fn register(client: &Client, member: &Member) -> Result<Option<Client>, ClientError> {
     let password = new_key();
     let account =
         json!({ "email": member.email, "password": password, "display_name": member.name });
@@ -232,17 +323,7 @@ async fn show_on_plan(client: &Client, member: &members::Member) -> Result<(), C
         .without_token()
         .send(Method::POST, "/api/v1/users", Some(&account))
         .await?;
-    if let Some(own) = sign_in(client, (&member.email, &password)).await? {
-        own.expect(
-            Method::PATCH,
-            "/api/v1/me",
-            Some(&json!({ "show_on_plan": true })),
-        )
-        .await?;
-        own.expect(Method::DELETE, "/api/v1/sessions/current", None)
-            .await?;
-    }
-    Ok(())
+    sign_in(client, (&member.email, &password)).await
 }
 
 /// Checks in most of those whose booking has started. The others are late.
@@ -268,8 +349,21 @@ async fn check_in(client: &Client, now: &Zoned) -> Result<(), ClientError> {
         );
         admin.send(Method::POST, &path, None).await?;
     }
-    admin
-        .expect(Method::DELETE, "/api/v1/sessions/current", None)
-        .await?;
-    Ok(())
+    sign_out(&admin).await
+}
+
+#[cfg(test)]
+mod tests {
+    use jiff::ToSpan as _;
+
+    use super::*;
+
+    #[test]
+    fn the_example_begins_between_nine_and_two_at_any_time_of_the_year() {
+        let first: Timestamp = "2027-01-01T00:59:00Z".parse().expect("an instant");
+        for now in first.series(7.hours()).take(366 * 24 / 7) {
+            let there = late_morning(now).expect("a time zone");
+            assert!((9..14).contains(&there.hour()), "{there}");
+        }
+    }
 }

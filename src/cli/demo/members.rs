@@ -4,6 +4,8 @@
 pub(super) const DOMAIN: &str = "@foundry.example";
 /// The smallest plan.
 pub(super) const SMALL_PLAN: &str = "Flex 40";
+/// The plan of the members of teams. It has no room hours, so their teams pay for their meetings.
+pub(super) const TEAM_PLAN: &str = "Team desk";
 /// The companies, of which each has eight members.
 pub(super) const TEAMS: [&str; 6] = [
     "Northlight Studio",
@@ -45,25 +47,32 @@ pub(super) fn members(count: usize) -> Vec<Member> {
         } else {
             (number / distinct).to_string()
         };
+        let team = TEAMS
+            .get(number / 50)
+            .filter(|_| (20..28).contains(&(number % 50)));
         Member {
             name: format!("{first} {last}"),
             email: format!("{}{suffix}{DOMAIN}", local.replace('-', ".")),
             // Numbers of this range are reserved for fiction.
             phone: format!("+44 7700 900{:03}", number % 1_000),
             plan: match number % 20 {
+                _ if team.is_some() => TEAM_PLAN,
                 0..=3 => "Unlimited",
                 4..=6 => "Flex 100",
                 7..=11 => "Ten days",
                 12..=18 => SMALL_PLAN,
                 _ => "",
             },
-            team: TEAMS
-                .get(number / 50)
-                .filter(|_| (20..28).contains(&(number % 50)))
-                .unwrap_or(&""),
+            team: team.unwrap_or(&""),
         }
     };
     names.take(count).enumerate().map(member).collect()
+}
+
+/// The manager of each team, who is its first member.
+pub(super) fn managers(members: &[Member]) -> impl Iterator<Item = &Member> {
+    let first_of = move |team| members.iter().find(|it| it.team == team);
+    TEAMS.into_iter().filter_map(first_of)
 }
 
 pub(super) fn csv(members: &[Member]) -> String {

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{
     MEMBER,
-    members::{Member, SMALL_PLAN, TEAMS},
+    members::{Member, SMALL_PLAN, TEAM_PLAN, TEAMS, managers},
 };
 use crate::cli::{Client, ClientError, Method};
 
@@ -28,8 +28,20 @@ pub(super) async fn create_plans_and_teams(client: &Client) -> anyhow::Result<()
             json!({ "name": name, "allowances": [desks, rooms(hours)] }),
         )
     });
-    let teams = TEAMS.map(|name| ("teams", json!({ "name": name, "allowances": [rooms(20)] })));
-    for (list, body) in plans.into_iter().chain(teams) {
+    let desks_only = json!({ "name": TEAM_PLAN, "allowances": [allowance("desk", None, "days")] });
+    // The example member's team has hours left even at the end of a month, so that he can book a room without a warning.
+    let hours = |name| if name == TEAMS[0] { 50 } else { 20 };
+    let teams = TEAMS.map(|name| {
+        (
+            "teams",
+            json!({ "name": name, "allowances": [rooms(hours(name))] }),
+        )
+    });
+    for (list, body) in plans
+        .into_iter()
+        .chain([("plans", desks_only)])
+        .chain(teams)
+    {
         match client
             .expect(Method::POST, &format!("/api/v1/admin/{list}"), Some(&body))
             .await
@@ -45,14 +57,9 @@ pub(super) async fn create_plans_and_teams(client: &Client) -> anyhow::Result<()
 pub(super) async fn fill(client: &Client, today: Date, members: &[Member]) -> anyhow::Result<()> {
     let user = |email: &str| format!("/api/v1/admin/users/{email}");
     let mut changes = vec![(MEMBER.0, json!({ "team": TEAMS[0], "manages_team": true }))];
-    let first_of = |team| members.iter().find(|it| it.team == team);
-    changes.extend(
-        TEAMS
-            .into_iter()
-            .filter_map(first_of)
-            .map(|it| (it.email.as_str(), json!({ "manages_team": true }))),
-    );
-    // A month has begun once it has in any space, and the example's spaces may be a day apart.
+    changes
+        .extend(managers(members).map(|it| (it.email.as_str(), json!({ "manages_team": true }))));
+    // A month has begun once it has in any space, and midnight may have passed in the small example by now.
     let from = today
         .saturating_add(1.day())
         .first_of_month()

@@ -7,17 +7,22 @@
 //! by itself, and the command refuses a cluster that is in use.
 
 mod bookings;
+mod imports;
 pub mod large;
+mod mailbox;
 mod members;
 mod memberships;
+mod requests;
 
 use serde_json::{Map, Value, json};
 
+pub use self::mailbox::Mailbox;
 use super::{Client, ClientError, Method, role_path};
 
 /// The slug of the example space.
 pub const SPACE: &str = "nevsky";
 const SPACE_NAME: &str = "Nevsky 28";
+const TIME_ZONE: &str = "Europe/Moscow";
 /// The example administrator: email address and password.
 pub const ADMIN: (&str, &str) = ("admin@example.com", "admin-example-password");
 /// The example member: email address and password.
@@ -115,8 +120,7 @@ async fn add_memberships(client: &Client, space: &Value) -> Result<Vec<String>, 
         admin
             .expect(Method::PATCH, "/api/v1/me", Some(&body))
             .await?;
-        let path = "/api/v1/sessions/current";
-        admin.expect(Method::DELETE, path, None).await?;
+        large::sign_out(&admin).await?;
         lines.push(format!("{} is shown on the plan when she books", ADMIN.0));
     }
     Ok(lines)
@@ -187,7 +191,7 @@ fn space_of_desks() -> Value {
     json!({
         "slug": SPACE,
         "name": SPACE_NAME,
-        "time_zone": "Europe/Moscow",
+        "time_zone": TIME_ZONE,
         "slot_minutes": 60,
         "opening_hours": opening_hours(),
         "closures": [],

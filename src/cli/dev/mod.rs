@@ -73,7 +73,7 @@ async fn serve(directory: &Directory, nodes: &mut Nodes<'_>, large: bool) -> any
     let client = Client::new(addresses.collect(), START_TIMEOUT)?;
     let client = client.with_token(config.operator_token()?.expose());
     let has_example = tokio::select! {
-        prepared = Box::pin(prepare(&client, large)) => prepared?,
+        prepared = Box::pin(prepare(&client, config, large)) => prepared?,
         error = nodes.first_exit() => return Err(error),
     };
     greet(directory, nodes, has_example)?;
@@ -84,7 +84,7 @@ async fn serve(directory: &Directory, nodes: &mut Nodes<'_>, large: bool) -> any
 }
 
 /// Brings the running nodes to a cluster that serves. Returns whether that has the example accounts.
-async fn prepare(client: &Client, large: bool) -> anyhow::Result<bool> {
+async fn prepare(client: &Client, config: &Config, large: bool) -> anyhow::Result<bool> {
     cluster::bootstrap(client, START_TIMEOUT, true).await?;
     cluster::await_probe(client, "/readyz", START_TIMEOUT).await?;
     // The directory may be from an older build.
@@ -94,7 +94,7 @@ async fn prepare(client: &Client, large: bool) -> anyhow::Result<bool> {
     if demo::other_data(client).await?.is_none() {
         demo::fill(client).await?;
         if large {
-            demo::large::fill(client, 1).await?;
+            demo::large::fill(client, demo::Mailbox::of(config), 1).await?;
         }
     }
     Ok(demo::exists(client, demo::ADMIN.0).await?)

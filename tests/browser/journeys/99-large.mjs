@@ -1,6 +1,6 @@
 // Daily work in a space of a real size, with every click counted. It adds a space to the shared cluster, so it comes last.
 import assert from "node:assert/strict";
-import { ADMIN, MEMBER, addLargeExample, api, clean, cluster, kill, leader, looked, person, pictured, report, signIn, token } from "../lib.mjs";
+import { ADMIN, MEMBER, addLargeExample, api, clean, cluster, kill, leader, looked, node, person, pictured, report, signIn, token } from "../lib.mjs";
 
 const SCREEN = { width: 1366, height: 800 };
 const PHONE = { width: 390, height: 844 };
@@ -35,11 +35,76 @@ async function findMember(page, click, typed, name) {
 
 const toast = (page, text) => page.locator(".toast", { hasText: text });
 
+/** Removes the spaces of other journeys, and cancels the example member's bookings of the coming days, as in a new cluster. */
+async function tidy() {
+  const [admin, member] = [await token(ADMIN), await token(MEMBER)];
+  for (const { slug } of (await api("GET", "/spaces", { token: admin })).items) {
+    if (slug !== "nevsky") await api("DELETE", `/admin/spaces/${slug}`, { token: admin, body: { cancel_bookings: true } });
+  }
+  for (const { id, starts_at } of (await api("GET", "/bookings?status=active&limit=100", { token: member })).items) {
+    if (Date.parse(starts_at) > Date.now() + 3600 * 1000) await api("POST", `/bookings/${id}/cancel`, { token: admin });
+  }
+}
+
 export const alone = {
-  async "the example is added"() {
+  async "the example is added, and only once"() {
+    await tidy();
     await addLargeExample();
+    const admin = await token(ADMIN);
+    const lists = ["bookings?space=foundry", "devices", "teams", "plans"];
+    const ids = () => Promise.all(lists.map(async (list) => (await api("GET", `/admin/${list}`, { token: admin })).items.map(({ id }) => id)));
+    const before = await ids();
+    await addLargeExample();
+    assert.deepEqual(await ids(), before);
     const { halls } = await api("GET", "/spaces/foundry", { token: await token(MEMBER) });
     assert.equal(halls.flatMap(({ desks }) => desks).length, 205);
+  },
+
+  async "a newcomer sees a busy space, has bookings, and is offered a desk for today"() {
+    const busy = async (page) => {
+      await page.goto("/");
+      assert.match(await page.innerText(".hero-plan figcaption"), /^Foundry Coworking/);
+      assert.ok((await page.locator(".hero-plan .desk:not(.free)").count()) > 20, "many desks are taken");
+    };
+    await busy(await person());
+    const page = await open(MEMBER);
+    await busy(page);
+    await page.locator(".next .booking", { hasText: "Weekly review" }).waitFor();
+
+    const { items } = await api("GET", "/bookings?limit=100", { token: await token(MEMBER) });
+    for (const label of ["G-09", "Bellows"]) {
+      const starts = items.filter(({ desk_label }) => desk_label === label).map(({ starts_at }) => Date.parse(starts_at));
+      assert.ok(Math.min(...starts) < Date.now() && Math.max(...starts) > Date.now(), `${label} is booked in the past and in the future`);
+    }
+    // The journey on a phone books that time.
+    const offer = page.locator(".offer", { hasText: "Foundry" });
+    assert.match(await offer.locator(".offer-head").innerText(), /Today/);
+    await offer.locator(".offer-desk", { hasText: "G-09" }).waitFor();
+    clean(page);
+  },
+
+  async "staff find requests, a display, and teams that have used hours"() {
+    const page = await open(ADMIN);
+    await page.goto("/admin/requests");
+    const requests = await page.locator(".request", { hasText: "Anvil" }).allInnerTexts();
+    assert.equal(requests.length, 5);
+    for (const name of ["Mikhail Member", "Anna Adams", "Nora Lindqvist"]) assert.ok(requests.some((text) => text.includes(name)), name);
+
+    await page.goto("/admin/devices");
+    await page.getByRole("button", { name: "Pair a tablet: Bellows" }).click();
+    const code = await page.innerText(".pairing-code");
+    await page.goto("/display");
+    await page.fill("[name=code]", code);
+    await page.getByRole("button", { name: "Pair this tablet" }).click();
+    await page.locator("#display", { hasText: "Weekly review" }).waitFor();
+
+    const headers = { Authorization: `Bearer ${await token(ADMIN)}` };
+    const statement = await (await fetch(`${node(1)}/api/v1/admin/exports/statement?format=csv`, { headers })).text();
+    const [columns, ...rows] = statement.trim().split("\r\n").map((line) => line.split(","));
+    const using = rows.filter((row) => row.includes("team_allowance") && Number(row[columns.indexOf("used")]) > 0);
+    for (const team of ["Northlight Studio", "Juniper Labs"]) assert.ok(using.some((row) => row.includes(team)), team);
+    assert.ok(using.length >= 6, `${using.length} teams have used hours`);
+    clean(page);
   },
 
   async "people are found, changed and booked for in a few clicks"() {
@@ -111,8 +176,8 @@ export const alone = {
 
     await page.fill("#today-search [name=q]", "G-01");
     await page.locator("#today-assigned", { hasText: "G-01" }).waitFor();
-    await page.fill("#today-search [name=q]", "mikhail");
-    await page.locator("#today-others", { hasText: "Mikhail Member" }).waitFor();
+    await page.fill("#today-search [name=q]", "anna admin");
+    await page.locator("#today-others", { hasText: "Anna Admin" }).waitFor();
     await page.getByRole("link", { name: "Tomorrow" }).click();
     await page.getByRole("heading", { level: 1, name: "Tomorrow" }).waitFor();
   },

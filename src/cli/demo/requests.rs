@@ -1,0 +1,114 @@
+//! The requests of the large example that wait for approval: from members, and from the public.
+//!
+//! A refused request is left out, because a cluster that is in use may have settings or bookings that forbid it.
+
+use jiff::{ToSpan, Zoned};
+use serde_json::{Value, json};
+
+use super::{
+    Mailbox,
+    bookings::{EVENING, Hours, LUNCH},
+    large::SPACE,
+};
+use crate::cli::{Client, Method};
+
+/// A request expires at its start, so each lies some days ahead.
+pub(super) struct Request {
+    days_ahead: i32,
+    hours: Hours,
+    purpose: &'static str,
+}
+
+const fn request(days_ahead: i32, hours: Hours, purpose: &'static str) -> Request {
+    Request {
+        days_ahead,
+        hours,
+        purpose,
+    }
+}
+
+pub(super) const OF_EXAMPLE_MEMBER: Request = request(5, LUNCH, "Pitch to a new client");
+pub(super) const OF_OTHER_MEMBERS: [Request; 2] = [
+    request(2, LUNCH, "Lunchtime talk on pricing"),
+    request(8, EVENING, "Board meeting"),
+];
+/// Each with a name, and an address in a domain that is reserved for examples.
+const OF_THE_PUBLIC: [(&str, &str, Request); 2] = [
+    (
+        "Nora Lindqvist",
+        "nora@bookclub.example",
+        request(3, EVENING, "Book club"),
+    ),
+    (
+        "Omar Siddiqui",
+        "omar@meetup.example",
+        request(12, EVENING, "Photography meetup"),
+    ),
+];
+
+/// The rules of the zone whose room is requested.
+pub(super) fn rules() -> Value {
+    let purpose = json!({ "key": "purpose", "label": "Purpose", "type": "text" });
+    json!({ "slot_minutes": 30, "approval": true, "public_requests": true, "questions": [purpose] })
+}
+
+/// The room that needs approval, and the present in its time zone.
+pub(super) struct Boardroom<'a> {
+    pub(super) id: &'a str,
+    pub(super) now: &'a Zoned,
+}
+
+impl Boardroom<'_> {
+    fn body(&self, request: &Request) -> anyhow::Result<Value> {
+        let date = self.now.date().saturating_add(request.days_ahead.days());
+        let at = |hour| {
+            let time = date
+                .at(hour, 0, 0, 0)
+                .to_zoned(self.now.time_zone().clone());
+            time.map(|it| it.timestamp().to_string())
+        };
+        Ok(json!({
+            "desk": self.id, "starts_at": at(request.hours.0)?, "ends_at": at(request.hours.1)?,
+            "answers": { "purpose": request.purpose },
+        }))
+    }
+
+    /// Returns whether the request was accepted.
+    pub(super) async fn request_as(
+        &self,
+        member: &Client,
+        request: &Request,
+    ) -> anyhow::Result<bool> {
+        let body = self.body(request)?;
+        let answer = member.send(Method::POST, "/api/v1/bookings", Some(&body));
+        Ok(answer.await?.is_success())
+    }
+
+    /// Asks and confirms as people without an account do. Returns the number of accepted requests.
+    pub(super) async fn request_as_public(
+        &self,
+        client: &Client,
+        mailbox: &Mailbox,
+    ) -> anyhow::Result<usize> {
+        let anonymous = client.clone().without_token();
+        let path = format!("/api/v1/spaces/{SPACE}/requests");
+        let mut accepted = 0;
+        for (name, email, request) in OF_THE_PUBLIC {
+            let mut body = self.body(&request)?;
+            body["name"] = name.into();
+            body["email"] = email.into();
+            let earlier = mailbox.emails();
+            let asked = anonymous.send(Method::POST, &path, Some(&body)).await?;
+            if !asked.is_success() {
+                break;
+            }
+            let Some(token) = mailbox.request_token(email, &earlier).await else {
+                break;
+            };
+            let body = json!({ "token": token });
+            let confirmed = anonymous.send(Method::POST, "/api/v1/requests/confirm", Some(&body));
+            accepted += usize::from(confirmed.await?.is_success());
+        }
+        Ok(accepted)
+    }
+}
