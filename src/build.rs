@@ -1,4 +1,4 @@
-//! Build script: records the commit for `mesto --version`. `MESTO_COMMIT` names it where there is no git checkout.
+//! Build script: records the commit and the optimisation level. `MESTO_COMMIT` names the commit where there is no git checkout.
 
 use std::path::Path;
 use std::process::Command;
@@ -29,4 +29,6 @@ fn main() {
         .or_else(checked_out_commit);
     let commit = commit.as_deref().unwrap_or("unknown");
     println!("cargo::rustc-env=MESTO_BUILT_FROM={commit}");
+    let level = std::env::var("OPT_LEVEL").expect("cargo sets it for build scripts");
+    println!("cargo::rustc-env=MESTO_OPT_LEVEL={level}");
 }

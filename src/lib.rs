@@ -4,10 +4,8 @@
 //! must always be true.
 
 mod archive;
+mod build_info;
 pub mod cli;
 pub mod config;
 pub mod node;
 mod tls;
-
-/// The commit that this build was made from.
-const COMMIT: &str = env!("MESTO_BUILT_FROM");

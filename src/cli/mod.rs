@@ -49,7 +49,7 @@ pub use output::say;
 
 use mesto_service::replica::{FORMATS, VERSION};
 
-use crate::COMMIT;
+use crate::build_info::COMMIT;
 
 /// The default timeout of a client command.
 const DEFAULT_TIMEOUT_S: u64 = 15;

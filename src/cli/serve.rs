@@ -21,6 +21,7 @@ use tracing_subscriber::{EnvFilter, fmt, reload};
 
 use super::output::{chain, print_error};
 use super::rejoin::self_repair;
+use crate::build_info::unoptimised_warning;
 use crate::config::{Config, LogFormat, LogSettings, NodeSettings};
 use crate::node::{RELOAD_LOG_TARGET, Reloader, SetLogLevel};
 
@@ -76,6 +77,9 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
         log_level: config.log.level.clone(),
         set_log_level,
     };
+    if let Some(warning) = unoptimised_warning() {
+        tracing::warn!("{warning}");
+    }
     for warning in config.warnings() {
         tracing::warn!("{warning}");
     }

@@ -17,7 +17,7 @@ use prometheus_client::metrics::gauge::ConstGauge;
 
 use super::disk::DiskSpace;
 use super::rotation::data_key::{self, DataKeyFile};
-use crate::COMMIT;
+use crate::build_info::{COMMIT, OPT_LEVEL};
 
 /// Reads everything at the moment it is asked.
 pub(super) struct NodeMetrics {
@@ -67,6 +67,7 @@ impl NodeMetrics {
             ("commit", COMMIT),
             ("lowest_format", &lowest),
             ("highest_format", &highest),
+            ("opt_level", OPT_LEVEL),
         ];
         family.encode_family(&labels)?.encode_gauge(&1_i64)?;
         let help = "How far this node's clock is ahead of the voters' median";

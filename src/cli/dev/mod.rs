@@ -16,7 +16,8 @@ use serde_json::json;
 
 use self::directory::Directory;
 use self::nodes::{Nodes, RESTART_DELAY};
-use super::{Client, Method, cluster, demo, say, upgrade};
+use super::{Client, Method, cluster, demo, output::print_error, say, upgrade};
+use crate::build_info::unoptimised_warning;
 use crate::config::{Address, Config, MAX_NODES};
 use crate::node::stop_signal;
 
@@ -49,6 +50,10 @@ pub(super) async fn run(args: &DevArgs) -> anyhow::Result<ExitCode> {
     let stop_requested = stop_signal()?;
     let directory = Directory::open(args)?;
     let mut nodes = Nodes::start(&directory)?;
+    // The nodes say so too, but their logs go to files.
+    if let Some(warning) = unoptimised_warning() {
+        print_error(&format!("warning: {warning}"));
+    }
     let ended = tokio::select! {
         _ = stop_requested => Ok(()),
         ended = Box::pin(serve(&directory, &mut nodes, args.large)) => ended,

@@ -5,11 +5,20 @@ use std::time::Duration;
 
 use super::report::round;
 use crate::cli::Client;
+use crate::config::Address;
 
 /// How long a node may take to tell its counters.
 const METRICS_TIMEOUT: Duration = Duration::from_secs(3);
 /// The histogram of how long the log's syncs took: each bucket's series is this with its upper bound in seconds.
 const SYNCS: &str = "mesto_log_sync_duration_seconds_bucket{le=\"";
+
+/// A node's `/metrics`; empty if the node does not respond.
+pub(super) async fn metrics_of(operator: &Client, node: &Address) -> String {
+    match operator.open(node, "/metrics", METRICS_TIMEOUT).await {
+        Ok(Ok(response)) => response.text().await.unwrap_or_default(),
+        _ => String::new(),
+    }
+}
 
 /// Counters, summed over all nodes.
 #[derive(Debug, Default, PartialEq)]
@@ -25,9 +34,7 @@ impl Counters {
     pub(super) async fn read(operator: &Client) -> Self {
         let mut sums = Self::default();
         for node in operator.nodes() {
-            if let Ok(Ok(response)) = operator.open(node, "/metrics", METRICS_TIMEOUT).await {
-                sums.add(&response.text().await.unwrap_or_default());
-            }
+            sums.add(&metrics_of(operator, node).await);
         }
         sums
     }

@@ -19,6 +19,7 @@
 //!
 //! Deliberately not here: failure injection. This tool sends; something else breaks things.
 
+mod builds;
 mod calls;
 mod counters;
 mod engine;
@@ -142,6 +143,7 @@ pub(crate) fn run(args: &LoadArgs) -> anyhow::Result<ExitCode> {
 
 async fn drive(args: &LoadArgs) -> anyhow::Result<ExitCode> {
     let operator = args.cluster.client()?;
+    builds::warn_of_unoptimised(&operator).await;
     let fixture = fixture::prepare(args, &operator).await?;
     let summary = match args.fill {
         Some(bookings) => fill::run(args, &operator, &fixture, bookings).await?,

@@ -72,6 +72,24 @@ async fn demo_runs_twice_until_the_cluster_is_in_use() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn an_unoptimised_node_says_so_once_and_load_names_it() {
+    let cluster = Cluster::prepare(1, "").begin().await;
+    let words = Vec::from_iter("load --fill 1 --users 1 --desks 1 --quiet --json".split(' '));
+    let loaded = run(&cluster, &words, 0);
+    serde_json::from_slice::<serde_json::Value>(&loaded.stdout).expect("only the summary");
+    // The tests are built with the profile of the node.
+    let expected = usize::from(env!("MESTO_OPT_LEVEL") == "0");
+    for (text, mark) in [
+        (cluster.logged(1), " WARN ".to_owned()),
+        (stderr(&loaded), cluster.address(1)),
+    ] {
+        let parts = [mark.as_str(), "not optimised", "cargo build --release"];
+        let is_warning = |line: &&str| parts.iter().all(|part| line.contains(part));
+        assert_eq!(text.lines().filter(is_warning).count(), expected, "{text}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_hung_first_node_is_named_and_passed_over() {
     let cluster = Cluster::start("").await;
     cluster.pause(1, true);

@@ -120,6 +120,8 @@ async fn the_cluster_fails_over_stops_whole_and_keeps_its_data() {
     let (dir, port) = (folder.path().join("a trial"), free_ports(0));
     let dev = Dev::start(&dir, &["--port", &port.to_string()]);
     assert!(dev.printed().contains(MEMBER.1));
+    let warns = dev.printed().contains("not optimised");
+    assert_eq!(warns, env!("MESTO_OPT_LEVEL") == "0");
     assert!(refusal(&dir, &[]).contains("another `mesto dev` is running"));
 
     let leader = last_leader(&dev.printed());

@@ -6,7 +6,7 @@ use crate::cluster::processes::Cluster;
 use crate::released::{FORMAT_6, Release};
 
 /// Labels whose values depend on the requests that a node has seen, on the choice of buckets, or on the build.
-const OPEN_LABELS: [&str; 7] = [
+const OPEN_LABELS: [&str; 8] = [
     "method",
     "route",
     "status",
@@ -14,6 +14,7 @@ const OPEN_LABELS: [&str; 7] = [
     "version",
     "commit",
     "highest_format",
+    "opt_level",
 ];
 
 fn surface(exposition: &str) -> Surface {
