@@ -20,6 +20,11 @@ const INDEXES_PER_STEP: usize = 40;
 /// The first format of a release with continuous backup.
 const ARCHIVE_FORMAT: u32 = 7;
 
+/// Between builds of one format there is nothing to refuse, and the way back stays open.
+fn raises_format() -> bool {
+    released_format() < NEWEST
+}
+
 struct Upgrade {
     cluster: Cluster,
     digests: Digests,
@@ -64,6 +69,9 @@ impl Upgrade {
     }
 
     fn assert_upgrade_refused(&self, because_of: u64) {
+        if !raises_format() {
+            return;
+        }
         let output = self.cluster.mesto(&["cluster", "upgrade"]).output();
         let output = output.expect("mesto runs");
         let message = String::from_utf8_lossy(&output.stderr);
@@ -94,6 +102,9 @@ impl Upgrade {
 
     /// Node `id` must be down.
     async fn assert_disk_refused(&mut self, id: u64) {
+        if !raises_format() {
+            return;
+        }
         self.cluster.use_binary(&released_binary());
         let serve = self.cluster.mesto(&["serve", "--node", &id.to_string()]);
         self.cluster.use_binary(&new_binary());
