@@ -2,10 +2,7 @@
 
 use std::sync::Arc;
 
-use axum::{
-    Router,
-    routing::{get, post, put},
-};
+use axum::Router;
 use mesto_api::App;
 
 use super::{
@@ -13,267 +10,218 @@ use super::{
     imports, invites, mail, meetings, memberships, outbox, overview, people, removal, settings,
     setup, spaces, statistics, today, undo, webhooks,
 };
+use crate::shared::route_table::RouteTable;
 
 /// The route table of these pages.
 pub(crate) fn routes() -> Router<Arc<App>> {
-    Router::new()
-        .route("/admin", get(overview::show))
+    RouteTable::default()
+        .get("/admin", overview::show)
         // The setup guide, imports and exports.
-        .route("/admin/setup", get(setup::overview))
-        .route(
-            "/admin/setup/brand",
-            get(setup::brand::show).post(setup::brand::save),
-        )
-        .route(
-            "/admin/setup/space",
-            get(setup::space::show).post(setup::space::create),
-        )
-        .route(
-            "/admin/setup/halls",
-            get(setup::halls::show).post(setup::halls::save),
-        )
-        .route("/admin/setup/members", get(setup::members))
-        .route("/admin/setup/bookings", get(setup::bookings))
-        .route(
-            "/admin/setup/access",
-            get(setup::access::show).post(setup::access::save),
-        )
-        .route("/admin/imports", get(imports::overview))
-        .route(
-            "/admin/imports/{list}",
-            get(imports::show).post(imports::submit),
-        )
-        .route("/admin/imports/{list}/refused", post(imports::refused_rows))
-        .route("/admin/exports/{list}", get(imports::exports::download))
+        .get("/admin/setup", setup::overview)
+        .get("/admin/setup/brand", setup::brand::show)
+        .post("/admin/setup/brand", setup::brand::save)
+        .get("/admin/setup/space", setup::space::show)
+        .post("/admin/setup/space", setup::space::create)
+        .get("/admin/setup/halls", setup::halls::show)
+        .post("/admin/setup/halls", setup::halls::save)
+        .get("/admin/setup/members", setup::members)
+        .get("/admin/setup/bookings", setup::bookings)
+        .get("/admin/setup/access", setup::access::show)
+        .post("/admin/setup/access", setup::access::save)
+        .get("/admin/imports", imports::overview)
+        .get("/admin/imports/{list}", imports::show)
+        .post("/admin/imports/{list}", imports::submit)
+        .post("/admin/imports/{list}/refused", imports::refused_rows)
+        .get("/admin/exports/{list}", imports::exports::download)
         // Requests, visitors and devices.
-        .route(
-            "/admin/requests",
-            get(meetings::requests::list).post(meetings::requests::approve_several),
-        )
-        .route(
-            "/admin/bookings/{id}/approve",
-            post(meetings::requests::approve),
-        )
-        .route(
-            "/admin/bookings/{id}/decline",
-            post(meetings::requests::decline),
-        )
-        .route(
+        .get("/admin/requests", meetings::requests::list)
+        .post("/admin/requests", meetings::requests::approve_several)
+        .post("/admin/bookings/{id}/approve", meetings::requests::approve)
+        .post("/admin/bookings/{id}/decline", meetings::requests::decline)
+        .post(
             "/admin/bookings/{id}/attendees/{number}/arrival",
-            post(today::visitors::check_in_attendee),
+            today::visitors::check_in_attendee,
         )
-        .route(
-            "/admin/visitors/{id}/arrival",
-            post(today::visitors::check_in),
-        )
-        .route(
-            "/admin/devices",
-            get(meetings::devices::list).post(meetings::devices::create),
-        )
-        .route("/admin/devices/{id}/pairing", post(meetings::devices::pair))
-        .route(
+        .post("/admin/visitors/{id}/arrival", today::visitors::check_in)
+        .get("/admin/devices", meetings::devices::list)
+        .post("/admin/devices", meetings::devices::create)
+        .post("/admin/devices/{id}/pairing", meetings::devices::pair)
+        .post(
             "/admin/devices/{id}/titles",
-            post(meetings::devices::switch_titles),
+            meetings::devices::switch_titles,
         )
-        .route(
-            "/admin/devices/{id}/delete",
-            post(meetings::devices::delete),
-        )
+        .post("/admin/devices/{id}/delete", meetings::devices::delete)
         // Spaces and their contents.
-        .route("/admin/spaces", get(spaces::list).post(spaces::create))
-        .route(
-            "/admin/spaces/{space}",
-            get(spaces::show).post(spaces::change),
-        )
-        .route("/admin/spaces/{space}/new-hall", get(editor::blank))
-        .route("/admin/spaces/{space}/halls/{hall}", get(editor::show))
-        .route(
+        .get("/admin/spaces", spaces::list)
+        .post("/admin/spaces", spaces::create)
+        .get("/admin/spaces/{space}", spaces::show)
+        .post("/admin/spaces/{space}", spaces::change)
+        .get("/admin/spaces/{space}/new-hall", editor::blank)
+        .get("/admin/spaces/{space}/halls/{hall}", editor::show)
+        .get(
             "/admin/spaces/{space}/halls/{hall}/floor.json",
-            get(editor::floor).put(editor::save),
+            editor::floor,
         )
-        .route(
+        .put(
+            "/admin/spaces/{space}/halls/{hall}/floor.json",
+            editor::save,
+        )
+        .get(
             "/admin/spaces/{space}/halls/{hall}/image",
-            get(branding::hall_image::show).post(branding::hall_image::change),
+            branding::hall_image::show,
         )
-        .route("/admin/spaces/{space}/floor.json", put(editor::create))
-        .route(
+        .post(
+            "/admin/spaces/{space}/halls/{hall}/image",
+            branding::hall_image::change,
+        )
+        .put("/admin/spaces/{space}/floor.json", editor::create)
+        .post(
             "/admin/spaces/{space}/halls/{hall}/desks/{desk}",
-            post(editor::switch),
+            editor::switch,
         )
-        .route(
+        .get(
             "/admin/spaces/{space}/halls/{hall}/desks/{desk}/edit",
-            get(editor::forms::show_desk).post(editor::forms::save_desk),
+            editor::forms::show_desk,
         )
-        .route(
+        .post(
+            "/admin/spaces/{space}/halls/{hall}/desks/{desk}/edit",
+            editor::forms::save_desk,
+        )
+        .get(
             "/admin/spaces/{space}/halls/{hall}/zones/{zone}",
-            get(spaces::zone::show).post(spaces::zone::save),
+            spaces::zone::show,
         )
-        .route(
-            "/admin/spaces/{space}/blocks",
-            get(blocks::list).post(blocks::create),
+        .post(
+            "/admin/spaces/{space}/halls/{hall}/zones/{zone}",
+            spaces::zone::save,
         )
-        .route(
+        .get("/admin/spaces/{space}/blocks", blocks::list)
+        .post("/admin/spaces/{space}/blocks", blocks::create)
+        .post(
             "/admin/spaces/{space}/blocks/{block}/remove",
-            post(blocks::remove),
+            blocks::remove,
         )
-        .route(
-            "/admin/spaces/{space}/remove",
-            get(removal::form).post(removal::remove),
-        )
-        .route("/admin/spaces/{space}/restore", post(removal::restore))
-        .route(
-            "/admin/spaces/{space}/halls/{hall}/remove",
-            get(removal::form).post(removal::remove),
-        )
-        .route(
+        .get("/admin/spaces/{space}/remove", removal::form)
+        .post("/admin/spaces/{space}/remove", removal::remove)
+        .post("/admin/spaces/{space}/restore", removal::restore)
+        .get("/admin/spaces/{space}/halls/{hall}/remove", removal::form)
+        .post("/admin/spaces/{space}/halls/{hall}/remove", removal::remove)
+        .post(
             "/admin/spaces/{space}/halls/{hall}/restore",
-            post(removal::restore),
+            removal::restore,
         )
-        .route(
+        .get(
             "/admin/spaces/{space}/halls/{hall}/desks/{desk}/remove",
-            get(removal::form).post(removal::remove),
+            removal::form,
         )
-        .route(
+        .post(
+            "/admin/spaces/{space}/halls/{hall}/desks/{desk}/remove",
+            removal::remove,
+        )
+        .post(
             "/admin/spaces/{space}/halls/{hall}/desks/{desk}/restore",
-            post(removal::restore),
+            removal::restore,
         )
-        .route("/admin/spaces/{space}/codes", get(desk_codes::show))
-        .route("/admin/statistics", get(statistics::of_first_space))
-        .route("/admin/spaces/{space}/statistics", get(statistics::show))
-        .route(
-            "/admin/spaces/{space}/statistics.csv",
-            get(statistics::file),
-        )
+        .get("/admin/spaces/{space}/codes", desk_codes::show)
+        .get("/admin/statistics", statistics::of_first_space)
+        .get("/admin/spaces/{space}/statistics", statistics::show)
+        .get("/admin/spaces/{space}/statistics.csv", statistics::file)
         // Everyone's bookings.
-        .route("/admin/bookings", get(bookings::list))
-        .route(
-            "/admin/bookings/{id}/cancel",
-            get(cancel::ask).post(cancel::submit),
-        )
-        .route("/admin/bookings/{id}/arrival", post(today::record_arrival))
-        .route("/admin/bookings/{id}/undo", post(undo::submit))
-        .route("/admin/today", get(today::show).post(today::seat_walk_in))
-        .route("/admin/today/day.json", get(today::live))
-        .route(
-            "/admin/spaces/{space}/book",
-            get(book_for::form).post(book_for::create),
-        )
-        .route(
-            "/admin/spaces/{space}/clear",
-            get(bulk_cancel::form).post(bulk_cancel::submit),
-        )
+        .get("/admin/bookings", bookings::list)
+        .get("/admin/bookings/{id}/cancel", cancel::ask)
+        .post("/admin/bookings/{id}/cancel", cancel::submit)
+        .post("/admin/bookings/{id}/arrival", today::record_arrival)
+        .post("/admin/bookings/{id}/undo", undo::submit)
+        .get("/admin/today", today::show)
+        .post("/admin/today", today::seat_walk_in)
+        .get("/admin/today/day.json", today::live)
+        .get("/admin/spaces/{space}/book", book_for::form)
+        .post("/admin/spaces/{space}/book", book_for::create)
+        .get("/admin/spaces/{space}/clear", bulk_cancel::form)
+        .post("/admin/spaces/{space}/clear", bulk_cancel::submit)
         // People.
-        .route(
-            "/admin/users",
-            get(people::directory::show).post(people::bulk::change),
-        )
-        .route(
-            "/admin/users/{user}",
-            get(people::member::show).post(people::changes::change),
-        )
-        .route("/admin/users/{user}/erase", post(people::changes::erase))
-        .route(
+        .get("/admin/users", people::directory::show)
+        .post("/admin/users", people::bulk::change)
+        .get("/admin/users/{user}", people::member::show)
+        .post("/admin/users/{user}", people::changes::change)
+        .post("/admin/users/{user}/erase", people::changes::erase)
+        .post(
             "/admin/users/{user}/second-factor",
-            post(people::changes::remove_factor),
+            people::changes::remove_factor,
         )
-        .route(
+        .post(
             "/admin/users/{user}/invitation",
-            post(people::changes::show_invitation),
+            people::changes::show_invitation,
         )
-        .route("/admin/invites", get(invites::list).post(invites::create))
-        .route("/admin/invites/{id}/remove", post(invites::remove))
+        .get("/admin/invites", invites::list)
+        .post("/admin/invites", invites::create)
+        .post("/admin/invites/{id}/remove", invites::remove)
         // Memberships.
-        .route(
-            "/admin/plans",
-            get(memberships::plans::list).post(memberships::plans::create),
-        )
-        .route(
-            "/admin/plans/{plan}",
-            get(memberships::plans::show).post(memberships::plans::change),
-        )
-        .route(
-            "/admin/plans/{plan}/delete",
-            post(memberships::plans::delete),
-        )
-        .route(
+        .get("/admin/plans", memberships::plans::list)
+        .post("/admin/plans", memberships::plans::create)
+        .get("/admin/plans/{plan}", memberships::plans::show)
+        .post("/admin/plans/{plan}", memberships::plans::change)
+        .post("/admin/plans/{plan}/delete", memberships::plans::delete)
+        .get(
             "/admin/spaces/{space}/assignments",
-            get(memberships::desks::list).post(memberships::desks::assign),
+            memberships::desks::list,
         )
-        .route(
-            "/admin/teams",
-            get(memberships::teams::list).post(memberships::teams::create),
+        .post(
+            "/admin/spaces/{space}/assignments",
+            memberships::desks::assign,
         )
-        .route(
-            "/admin/teams/{team}",
-            get(memberships::teams::show).post(memberships::teams::change),
-        )
-        .route(
+        .get("/admin/teams", memberships::teams::list)
+        .post("/admin/teams", memberships::teams::create)
+        .get("/admin/teams/{team}", memberships::teams::show)
+        .post("/admin/teams/{team}", memberships::teams::change)
+        .post(
             "/admin/teams/{team}/members",
-            post(memberships::teams::add_member),
+            memberships::teams::add_member,
         )
-        .route(
-            "/admin/teams/{team}/delete",
-            post(memberships::teams::delete),
-        )
-        .route(
-            "/admin/users/{user}/passes",
-            post(people::membership::give_pass),
-        )
-        .route(
+        .post("/admin/teams/{team}/delete", memberships::teams::delete)
+        .post("/admin/users/{user}/passes", people::membership::give_pass)
+        .post(
             "/admin/users/{user}/passes/{pass}/delete",
-            post(people::membership::remove_pass),
+            people::membership::remove_pass,
         )
-        .route("/admin/statement", get(memberships::statement::show))
-        .route(
+        .get("/admin/statement", memberships::statement::show)
+        .get(
             "/admin/statement/{user}",
-            get(memberships::statement::show_member),
+            memberships::statement::show_member,
         )
-        .route("/admin/usage", get(memberships::usage::show))
-        .route("/admin/usage.csv", get(memberships::usage::file))
+        .get("/admin/usage", memberships::usage::show)
+        .get("/admin/usage.csv", memberships::usage::file)
         // Settings and emails.
-        .route(
-            "/admin/settings",
-            get(settings::show).post(settings::change),
-        )
-        .route(
-            "/admin/branding",
-            get(branding::show).post(branding::change),
-        )
-        .route("/admin/mail", get(mail::show).post(mail::save))
-        .route("/admin/mail/test", post(mail::test))
-        .route("/admin/letters", get(outbox::list))
-        .route("/admin/letters/{id}/{action}", post(outbox::decide))
+        .get("/admin/settings", settings::show)
+        .post("/admin/settings", settings::change)
+        .get("/admin/branding", branding::show)
+        .post("/admin/branding", branding::change)
+        .get("/admin/mail", mail::show)
+        .post("/admin/mail", mail::save)
+        .post("/admin/mail/test", mail::test)
+        .get("/admin/letters", outbox::list)
+        .post("/admin/letters/{id}/{action}", outbox::decide)
         // Single sign-on.
-        .route(
-            "/admin/identity-providers",
-            get(super::sso::list).post(super::sso::create),
-        )
-        .route(
-            "/admin/identity-providers/{id}",
-            get(super::sso::show).post(super::sso::change),
-        )
-        .route(
-            "/admin/identity-providers/{id}/delete",
-            post(super::sso::delete),
-        )
-        .route("/admin/password-sign-in", post(super::sso::allow_passwords))
+        .get("/admin/identity-providers", super::sso::list)
+        .post("/admin/identity-providers", super::sso::create)
+        .get("/admin/identity-providers/{id}", super::sso::show)
+        .post("/admin/identity-providers/{id}", super::sso::change)
+        .post("/admin/identity-providers/{id}/delete", super::sso::delete)
+        .post("/admin/password-sign-in", super::sso::allow_passwords)
         // Webhooks.
-        .route(
-            "/admin/webhooks",
-            get(webhooks::list).post(webhooks::create),
-        )
-        .route(
-            "/admin/webhooks/{id}",
-            get(webhooks::show).post(webhooks::change),
-        )
-        .route("/admin/webhooks/{id}/rotate", post(webhooks::rotate))
-        .route("/admin/webhooks/{id}/replay", post(webhooks::replay))
-        .route("/admin/webhooks/{id}/{action}", post(webhooks::decide))
+        .get("/admin/webhooks", webhooks::list)
+        .post("/admin/webhooks", webhooks::create)
+        .get("/admin/webhooks/{id}", webhooks::show)
+        .post("/admin/webhooks/{id}", webhooks::change)
+        .post("/admin/webhooks/{id}/rotate", webhooks::rotate)
+        .post("/admin/webhooks/{id}/replay", webhooks::replay)
+        .post("/admin/webhooks/{id}/{action}", webhooks::decide)
         // The audit log.
-        .route("/admin/audit", get(audit::list))
+        .get("/admin/audit", audit::list)
         // The cluster.
-        .route("/admin/cluster", get(cluster::show))
-        .route("/admin/cluster/metrics", get(cluster::metrics))
-        .route("/admin/cluster/transfer", post(cluster::transfer))
-        .route("/admin/cluster/snapshot", post(cluster::snapshot))
+        .get("/admin/cluster", cluster::show)
+        .get("/admin/cluster/metrics", cluster::metrics)
+        .post("/admin/cluster/transfer", cluster::transfer)
+        .post("/admin/cluster/snapshot", cluster::snapshot)
+        .into_router()
 }

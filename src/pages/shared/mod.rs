@@ -20,6 +20,7 @@ pub(crate) mod notice;
 pub(crate) mod offline;
 pub(crate) mod picker;
 pub(crate) mod preferences;
+pub(crate) mod route_table;
 pub mod session;
 pub(crate) mod table;
 pub mod upload;
