@@ -156,10 +156,22 @@ impl Part {
             Self::Responses => {
                 let responses = operation["responses"].as_object_mut();
                 let responses = responses.into_iter().flat_map(Map::iter_mut);
-                responses.map(owned).collect()
+                let named = responses.map(|(status, it)| (response_name(status, it), it));
+                named.collect()
             }
         }
     }
+}
+
+/// The status and the first clause of the description: `200-a-page-of-bookings`, `404-not_found`.
+fn response_name(status: &str, response: &Value) -> String {
+    let description = response["description"].as_str().unwrap_or("");
+    let clause = description.split([',', ':']).next().unwrap_or("");
+    let words = clause.split(|it: char| !it.is_ascii_alphanumeric() && it != '_');
+    let words = words.filter(|word| !word.is_empty());
+    words.fold(status.to_owned(), |name, word| {
+        format!("{name}-{}", word.to_ascii_lowercase())
+    })
 }
 
 fn owned<'a>((name, value): (&String, &'a mut Value)) -> (String, &'a mut Value) {
