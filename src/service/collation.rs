@@ -25,7 +25,15 @@ pub fn compare(one: &str, other: &str) -> Ordering {
 
 /// Sorts items by name. Those with equal names keep their order.
 pub fn sort_by_name<T>(items: &mut [T], name: impl Fn(&T) -> &str) {
-    items.sort_by(|one, other| compare(name(one), name(other)));
+    // A sort by a cached key is compiled once for each type of key, and a sort by a comparison once for each caller.
+    items.sort_by_cached_key(|item| sort_key(name(item)));
+}
+
+/// Bytes that compare as [`compare`] does.
+fn sort_key(name: &str) -> Vec<u8> {
+    let mut key = Vec::with_capacity(2 * name.len() + 8);
+    let Ok(()) = COLLATOR.write_sort_key_to(name, &mut key);
+    key
 }
 
 /// The items in order of name.
