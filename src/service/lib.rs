@@ -3,6 +3,9 @@
 //! It never decides about a booking: only `apply` does. Each use case is a method of [`Service`] that takes parsed values and
 //! returns a typed outcome or a [`Failure`]; it knows neither HTTP nor wire types. Any read can fail because the requested
 //! consistency is not available, and any write because it could not be decided; the methods list only their other errors.
+//!
+//! A public `async fn` is marked `#[crate::boxed]`, which makes it return a boxed future. Its body is then compiled here, once.
+//! Otherwise it is compiled in every package that awaits it.
 
 pub mod accounts;
 mod acme;
@@ -47,6 +50,7 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
+use async_recursion::async_recursion as boxed;
 use mesto_booking::mail::Outage;
 use parking_lot::{Mutex, RwLock};
 use subtle::ConstantTimeEq;

@@ -129,29 +129,7 @@ impl Service {
     ) -> Result<Indexed<T>, Failure> {
         let viewer = viewer.into();
         self.ensure_consistency(consistency).await?;
-        let indexed = self.read_local(|view| match viewer {
-            Viewer::Stranger => Ok(reader(&ReadView {
-                store: &query::PublicStore::over(view.store),
-                is_stranger: true,
-                ..*view
-            })),
-            Viewer::System => Ok(reader(view)),
-            Viewer::User(caller) => {
-                let caller = view.reauthenticate(&caller, consistency)?;
-                let public = query::PublicStore::over(view.store).for_user(caller.user);
-                Ok(reader(&ReadView {
-                    store: if caller.is_stranger {
-                        &public
-                    } else {
-                        view.store
-                    },
-                    caller: Some(caller),
-                    is_stranger: caller.is_stranger,
-                    ..*view
-                }))
-            }
-        })?;
-        indexed.transpose()
+        call_once(reader, |reader| self.view_as(viewer, consistency, reader))
     }
 
     /// As [`Self::read`], but hides no space, so `reader` must show only the caller's own data. A member who must still verify
@@ -163,11 +141,12 @@ impl Service {
         reader: impl FnOnce(&ReadView<'_>) -> T,
     ) -> Result<Indexed<T>, Failure> {
         self.ensure_consistency(consistency).await?;
-        let indexed = self.read_local(|view| {
-            let caller = Some(view.reauthenticate(caller, consistency)?);
-            Ok(reader(&ReadView { caller, ..*view }))
-        })?;
-        indexed.transpose()
+        call_once(reader, |reader| {
+            self.view(&mut |view| {
+                let caller = Some(view.reauthenticate(caller, consistency)?);
+                reader(&ReadView { caller, ..*view })
+            })
+        })
     }
 
     /// Waits for, or checks, the freshness that `consistency` requires.
@@ -239,31 +218,82 @@ impl Service {
         &self,
         reader: impl FnOnce(&ReadView<'_>) -> T,
     ) -> Result<Indexed<T>, Failure> {
+        call_once(reader, |reader| self.view(reader))
+    }
+
+    /// Gives `reader` the state as `viewer` may see it.
+    fn view_as(
+        &self,
+        viewer: Viewer,
+        consistency: Consistency,
+        reader: Reader<'_>,
+    ) -> Result<(), Failure> {
+        self.view(&mut |view| match viewer {
+            Viewer::Stranger => reader(&ReadView {
+                store: &query::PublicStore::over(view.store),
+                is_stranger: true,
+                ..*view
+            }),
+            Viewer::System => reader(view),
+            Viewer::User(caller) => {
+                let caller = view.reauthenticate(&caller, consistency)?;
+                let public = query::PublicStore::over(view.store).for_user(caller.user);
+                reader(&ReadView {
+                    store: if caller.is_stranger {
+                        &public
+                    } else {
+                        view.store
+                    },
+                    caller: Some(caller),
+                    is_stranger: caller.is_stranger,
+                    ..*view
+                })
+            }
+        })
+    }
+
+    /// Gives `reader` this node's whole state.
+    fn view(&self, reader: Reader<'_>) -> Result<(), Failure> {
         let (clock_ms, format) = (self.now_ms(), self.replica.format());
-        let mut reader = Some(reader);
-        let mut indexed = None;
+        let mut result = Ok(());
         self.replica
             .view(&mut |store, ViewPosition { index, now_ms }| {
-                if let Some(reader) = reader.take() {
-                    let now = Instant::from_ms(now_ms.max(clock_ms));
-                    indexed = Some(Indexed {
-                        value: reader(&ReadView {
-                            store,
-                            now,
-                            stamped: Instant::from_ms(now_ms),
-                            index,
-                            format,
-                            caller: None,
-                            is_stranger: false,
-                        }),
-                        index,
-                    });
-                }
+                result = reader(&ReadView {
+                    store,
+                    now: Instant::from_ms(now_ms.max(clock_ms)),
+                    stamped: Instant::from_ms(now_ms),
+                    index,
+                    format,
+                    caller: None,
+                    is_stranger: false,
+                });
             })?;
-        indexed.ok_or(Failure::Internal("the view was not run"))
+        result
     }
 
     pub(crate) fn read_deadline(&self) -> Duration {
         Duration::from_millis(self.limits.read_ms)
+    }
+}
+
+/// A reader without its type. There are hundreds of readers, and the code that prepares their views is compiled once for all.
+type Reader<'a> = &'a mut dyn FnMut(&ReadView<'_>) -> Result<(), Failure>;
+
+/// Lets `show` call `reader` as a [`Reader`], and returns what it has read.
+fn call_once<T>(
+    reader: impl FnOnce(&ReadView<'_>) -> T,
+    show: impl FnOnce(Reader<'_>) -> Result<(), Failure>,
+) -> Result<Indexed<T>, Failure> {
+    let (mut reader, mut indexed) = (Some(reader), None);
+    show(&mut |view| {
+        if let Some(reader) = reader.take() {
+            let (value, index) = (reader(view), view.index);
+            indexed = Some(Indexed { value, index });
+        }
+        Ok(())
+    })?;
+    match indexed {
+        Some(indexed) => Ok(indexed),
+        None => Err(Failure::Internal("the view was not run")),
     }
 }

@@ -35,6 +35,7 @@ pub struct RotatedDataKey {
 
 impl Service {
     /// Makes a new key sign access tokens. Older tokens stay valid until they expire, unless `revoke` is set.
+    #[crate::boxed]
     pub async fn rotate_signing_key(
         &self,
         write: &Write,
@@ -55,6 +56,7 @@ impl Service {
     }
 
     /// Gives every desk a new check-in code. Returns the log index.
+    #[crate::boxed]
     pub async fn rotate_desk_codes(&self, write: &Write) -> Result<u64, Failure> {
         let secret = self.new_key();
         let command = RotationCommand::DeskCodes { secret };
@@ -63,6 +65,7 @@ impl Service {
     }
 
     /// Changes the secret of every webhook. Returns how many there are.
+    #[crate::boxed]
     pub async fn rotate_webhook_key(&self, write: &Write) -> Result<Indexed<usize>, Failure> {
         let webhooks = self.read(Viewer::System, Consistency::Linearizable, |view| {
             query::webhooks(view.store).len()
@@ -80,6 +83,7 @@ impl Service {
 
     /// Gives every member a new data key, activates it with a new signing key, and wraps all stored keys with it. A retry finishes
     /// an interrupted rotation, and so does a new one.
+    #[crate::boxed]
     pub async fn rotate_data_key(
         &self,
         write: &Write,

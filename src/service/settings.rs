@@ -35,6 +35,7 @@ pub struct SettingsChange {
 
 impl Service {
     /// Returns the settings, for administrators.
+    #[crate::boxed]
     pub async fn settings(
         &self,
         admin: &Admin,
@@ -71,6 +72,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if it has another version by now or is out of bounds.
+    #[crate::boxed]
     pub async fn change_settings(
         &self,
         admin: &Admin,

@@ -20,6 +20,7 @@ impl Service {
     }
 
     /// How many accounts, spaces, desks and bookings there are.
+    #[crate::boxed]
     pub async fn setup_totals(
         &self,
         admin: &Admin,

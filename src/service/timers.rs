@@ -15,6 +15,7 @@ use crate::{
 
 impl Service {
     /// Runs the timer loop until the future is dropped.
+    #[crate::boxed]
     pub async fn run_timers(self: Arc<Self>) {
         loop {
             tokio::time::sleep(Duration::from_millis(TIMER_POLL_MS)).await;
@@ -31,6 +32,7 @@ impl Service {
     ///
     /// The two are not the same where another node leads by now, and its clock is behind: then the entry brings nothing about,
     /// nor would hundreds more.
+    #[crate::boxed]
     pub async fn fire_due_timers(&self) {
         let mut is_due = self.is_due_by(|view| view.now);
         for _ in 0..CATCH_UP_TRIES {

@@ -98,6 +98,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the account is refused, too many from this address were, or too many passwords wait.
+    #[crate::boxed]
     pub async fn register(
         &self,
         context: &Context,
@@ -196,6 +197,7 @@ impl Service {
     }
 
     /// The caller's account.
+    #[crate::boxed]
     pub async fn me(
         &self,
         caller: &Caller,
@@ -213,6 +215,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the account has another version by now.
+    #[crate::boxed]
     pub async fn change_profile(
         &self,
         caller: &Caller,
@@ -252,6 +255,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the current password is wrong or too many attempts failed.
+    #[crate::boxed]
     pub async fn change_password(
         &self,
         context: &Context,
@@ -317,6 +321,7 @@ impl Service {
     }
 
     /// Everything that is stored about the caller.
+    #[crate::boxed]
     pub async fn export(
         &self,
         caller: &Caller,
@@ -360,6 +365,7 @@ impl Service {
     /// # Errors
     /// Fails if the sign-in was too long ago or the command could not be decided, with [`Failure::After`] if a later step
     /// failed. An administrator can finish an incomplete erasure.
+    #[crate::boxed]
     pub async fn erase(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
         let user = caller.user;
         let proposed = match self.require_fresh_sign_in(caller).await {
@@ -378,6 +384,7 @@ impl Service {
     ///
     /// # Errors
     /// [`Failure::Unauthenticated`] where this is no retry of such a call.
+    #[crate::boxed]
     pub async fn erased(&self, user: UserId, write: &Write) -> Result<u64, Failure> {
         let proposed = self.replay_after_sign_out(user, write).await?;
         self.finish_erasure(&write.context, user, proposed).await

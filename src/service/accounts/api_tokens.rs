@@ -65,6 +65,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the caller has as many as there may be.
+    #[crate::boxed]
     pub async fn create_api_token(
         &self,
         caller: &Caller,
@@ -99,6 +100,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the caller has no such token.
+    #[crate::boxed]
     pub async fn delete_api_token(
         &self,
         caller: &Caller,
@@ -112,6 +114,7 @@ impl Service {
     }
 
     /// The caller's API tokens that have not expired, oldest first.
+    #[crate::boxed]
     pub async fn api_tokens(
         &self,
         caller: &Caller,

@@ -116,6 +116,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the token is not valid, its time is over, or its session is closed.
+    #[crate::boxed]
     pub async fn authenticate(&self, token: &str) -> Result<Caller, Failure> {
         if let Some(presented) = Presented::parse(token) {
             return self.authenticate_api_token(&presented).await;
@@ -133,6 +134,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the token is not valid, or its time is over.
+    #[crate::boxed]
     pub async fn holder(&self, token: &str) -> Result<UserId, Failure> {
         let (_, claims) = self.claims(token).await?;
         claims.sub.parse().map_err(|_| Failure::Unauthenticated)
@@ -170,6 +172,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the token is neither, by a state that must know of every role that was given before the call.
+    #[crate::boxed]
     pub async fn authenticate_admin(&self, token: &str) -> Result<Admin, Failure> {
         if self.is_operator_token(token) {
             return Ok(Admin::Operator);
@@ -189,6 +192,7 @@ impl Service {
     ///
     /// # Errors
     /// As [`Self::authenticate_admin`].
+    #[crate::boxed]
     pub async fn authenticate_staff(&self, token: &str) -> Result<Staff, Failure> {
         if self.is_operator_token(token) {
             return Ok(Staff::Operator);

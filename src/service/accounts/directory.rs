@@ -191,6 +191,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the plan is not known, or the caller may not search.
+    #[crate::boxed]
     pub async fn users(
         &self,
         staff: &Staff,
@@ -243,6 +244,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the plan is not known, or the caller may not search.
+    #[crate::boxed]
     pub async fn directory(
         &self,
         staff: &Staff,
@@ -312,6 +314,7 @@ impl Service {
 
     /// The first people whose names match, for a picker. A caller who may not search all accounts finds only colleagues who have
     /// agreed to be shown, only by name, and learns no address.
+    #[crate::boxed]
     pub async fn suggest_people(
         &self,
         caller: &Caller,
@@ -358,6 +361,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such account, or the caller may not search.
+    #[crate::boxed]
     pub async fn member_details(
         &self,
         staff: &Staff,

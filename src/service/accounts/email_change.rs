@@ -16,6 +16,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the sign-in was too long ago, too many emails were asked for, or the registration policy excludes the domain.
+    #[crate::boxed]
     pub async fn request_email_change(
         &self,
         caller: &Caller,

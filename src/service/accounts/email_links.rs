@@ -34,6 +34,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if too many were asked for, the mail queue is full, or the cluster sends no email.
+    #[crate::boxed]
     pub async fn request_password_reset(
         &self,
         context: &Context,
@@ -68,6 +69,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the token is invalid or no longer valid, or after too many wrong tokens.
+    #[crate::boxed]
     pub async fn reset_password(
         &self,
         context: &Context,
@@ -109,6 +111,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if it was shown before or too many emails were asked for.
+    #[crate::boxed]
     pub async fn request_email_verification(
         &self,
         caller: &Caller,
@@ -132,6 +135,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the token is invalid or no longer valid, or after too many wrong tokens.
+    #[crate::boxed]
     pub async fn verify_email(
         &self,
         address: IpAddr,
@@ -167,6 +171,7 @@ impl Service {
     }
 
     /// The member whose valid invitation has this token.
+    #[crate::boxed]
     pub async fn invitee(&self, token: &str) -> Result<Option<User>, Failure> {
         self.token_owner(parsed(token), Purpose::Invitation).await
     }
@@ -183,6 +188,7 @@ impl Service {
     }
 
     /// The account whose address a token would change, and the new address.
+    #[crate::boxed]
     pub async fn requested_change(&self, token: &str) -> Result<Option<(User, Email)>, Failure> {
         let read = self.read(None, Consistency::Linearizable, |view| {
             let user =

@@ -44,6 +44,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the space of a front desk is not known or there are too many invitations.
+    #[crate::boxed]
     pub async fn create_invite(
         &self,
         admin: &Admin,
@@ -82,6 +83,7 @@ impl Service {
     }
 
     /// Takes an invitation back.
+    #[crate::boxed]
     pub async fn delete_invite(
         &self,
         admin: &Admin,
@@ -94,6 +96,7 @@ impl Service {
     }
 
     /// Invitations, oldest first, with those that were used or have expired not long ago.
+    #[crate::boxed]
     pub async fn invites(
         &self,
         admin: &Admin,

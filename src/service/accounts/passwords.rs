@@ -166,6 +166,7 @@ impl Passwords {
     ///
     /// # Errors
     /// [`Busy`] at once where the queue is full, and later where the wait was too long.
+    #[crate::boxed]
     pub async fn turn(&self) -> Result<Turn, Busy> {
         if let Ok(permit) = Arc::clone(&self.turns).try_acquire_owned() {
             return Ok(Turn(permit));
@@ -178,6 +179,7 @@ impl Passwords {
     }
 
     /// The hash of a password in PHC form, with this salt.
+    #[crate::boxed]
     pub async fn hash(&self, turn: Turn, password: Password, salt: [u8; 16]) -> String {
         let argon2 = self.argon2.clone();
         self.run_blocking(move || {
@@ -192,6 +194,7 @@ impl Passwords {
     ///
     /// The turn is returned with the result. Hold it until a failure is counted, or the next guess starts before the count
     /// does.
+    #[crate::boxed]
     pub async fn verify(
         &self,
         turn: Turn,

@@ -19,6 +19,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the token opens nothing, or was exchanged before: its session is closed then.
+    #[crate::boxed]
     pub async fn refresh(
         &self,
         context: &Context,

@@ -57,6 +57,7 @@ impl NewFactor {
 
 impl Service {
     /// The caller's second factor, if one was set up.
+    #[crate::boxed]
     pub async fn second_factor(
         &self,
         caller: &Caller,
@@ -72,6 +73,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is one already or the sign-in was too long ago.
+    #[crate::boxed]
     pub async fn set_up_second_factor(
         &self,
         caller: &Caller,
@@ -106,6 +108,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the sign-in was too long ago to set one up.
+    #[crate::boxed]
     pub async fn unconfirmed_second_factor(
         &self,
         caller: &Caller,
@@ -125,6 +128,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the code is wrong or there is nothing to confirm.
+    #[crate::boxed]
     pub async fn confirm_second_factor(
         &self,
         caller: &Caller,
@@ -173,6 +177,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the caller has no second factor or the sign-in was too long ago.
+    #[crate::boxed]
     pub async fn remove_second_factor(
         &self,
         caller: &Caller,
@@ -191,6 +196,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the user does not exist or has no second factor.
+    #[crate::boxed]
     pub async fn remove_second_factor_of(
         &self,
         admin: &Admin,

@@ -58,6 +58,7 @@ impl std::fmt::Debug for Secret {
 
 impl Service {
     /// Closes the caller's session.
+    #[crate::boxed]
     pub async fn sign_out(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
         let command = Command::CloseSession {
             session: caller.session()?,
@@ -66,6 +67,7 @@ impl Service {
     }
 
     /// Closes all sessions of the caller's.
+    #[crate::boxed]
     pub async fn sign_out_everywhere(
         &self,
         caller: &Caller,
@@ -79,11 +81,13 @@ impl Service {
     ///
     /// # Errors
     /// [`Failure::Unauthenticated`] where this is no retry of such a call.
+    #[crate::boxed]
     pub async fn signed_out(&self, user: UserId, write: &Write) -> Result<u64, Failure> {
         Ok(self.replay_after_sign_out(user, write).await?.index)
     }
 
     /// The caller's open sessions.
+    #[crate::boxed]
     pub async fn sessions(
         &self,
         caller: &Caller,
@@ -104,6 +108,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the caller has no such session.
+    #[crate::boxed]
     pub async fn close_session(
         &self,
         caller: &Caller,

@@ -92,6 +92,7 @@ impl Service {
     /// # Errors
     /// Returns [`Failure::BadCredentials`] for a wrong email or password alike. Also fails if the second factor is missing or
     /// wrong, after too many failed attempts, or if the hashing queue is full.
+    #[crate::boxed]
     pub async fn sign_in(
         &self,
         context: &Context,

@@ -11,6 +11,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such user. A call that broke off can be repeated.
+    #[crate::boxed]
     pub async fn revoke_access_as_operator(
         &self,
         context: &Context,

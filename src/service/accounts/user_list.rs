@@ -37,6 +37,7 @@ pub struct UserChange {
 
 impl Service {
     /// An account, by id or email; an erased one by id only.
+    #[crate::boxed]
     pub async fn user(
         &self,
         admin: &Admin,
@@ -52,6 +53,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such space or account, or the space is not theirs to manage.
+    #[crate::boxed]
     pub async fn booked_for(
         &self,
         staff: &Staff,
@@ -75,6 +77,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the user does not exist or has another version.
+    #[crate::boxed]
     pub async fn change_user(
         &self,
         admin: &Admin,
@@ -138,6 +141,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such user. Refuses an administrator's own account: erasing that takes a recent sign-in.
+    #[crate::boxed]
     pub async fn erase_user(
         &self,
         admin: &Admin,
@@ -164,6 +168,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such user.
+    #[crate::boxed]
     pub async fn set_password_as_operator(
         &self,
         write: &Write,
@@ -195,6 +200,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such user, or the state machine refuses.
+    #[crate::boxed]
     pub async fn set_role(
         &self,
         admin: &Admin,

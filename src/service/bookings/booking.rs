@@ -98,6 +98,7 @@ pub(super) struct Requested {
 
 impl Service {
     /// Books a desk.
+    #[crate::boxed]
     pub async fn book(
         &self,
         caller: &Caller,
@@ -109,6 +110,7 @@ impl Service {
     }
 
     /// Books a desk, with a title or for a guest if `info` has one.
+    #[crate::boxed]
     pub async fn book_with(
         &self,
         caller: &Caller,
@@ -121,6 +123,7 @@ impl Service {
     }
 
     /// As [`Self::book_with`], with answers to the desk's questions. A member must answer the required ones for a booking of their own.
+    #[crate::boxed]
     pub async fn book_answering(
         &self,
         caller: &Caller,
@@ -176,6 +179,7 @@ impl Service {
     }
 
     /// Moves a booking to another time, another desk, or both.
+    #[crate::boxed]
     pub async fn move_booking(
         &self,
         caller: &Caller,
@@ -187,6 +191,7 @@ impl Service {
     }
 
     /// Moves a booking, changes its details, or both in one step.
+    #[crate::boxed]
     pub async fn change_booking(
         &self,
         caller: &Caller,
@@ -255,6 +260,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if it is not the caller's or has started.
+    #[crate::boxed]
     pub async fn cancel(
         &self,
         caller: &Caller,
@@ -283,6 +289,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the booking does not exist or the caller may not see it.
+    #[crate::boxed]
     pub async fn booking(
         &self,
         caller: &Caller,
@@ -296,6 +303,7 @@ impl Service {
     }
 
     /// The caller's bookings, newest first, and where the next page begins.
+    #[crate::boxed]
     pub async fn bookings(
         &self,
         caller: &Caller,

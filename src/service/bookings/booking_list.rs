@@ -102,6 +102,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the space or the user is not known.
+    #[crate::boxed]
     pub async fn list_bookings(
         &self,
         staff: &Staff,
@@ -128,6 +129,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the space, hall, zone or a desk is not known, or all of it has passed.
+    #[crate::boxed]
     pub async fn bulk_cancel(
         &self,
         staff: &Staff,

@@ -23,6 +23,7 @@ use crate::{
 
 impl Service {
     /// Books a desk for the user with this address.
+    #[crate::boxed]
     pub async fn book_for(
         &self,
         caller: &Caller,
@@ -43,6 +44,7 @@ impl Service {
     }
 
     /// Books a series for the user with this address.
+    #[crate::boxed]
     pub async fn book_series_for(
         &self,
         caller: &Caller,
@@ -65,6 +67,7 @@ impl Service {
     }
 
     /// Puts the user with this address on a waitlist.
+    #[crate::boxed]
     pub async fn join_waitlist_for(
         &self,
         caller: &Caller,
@@ -87,6 +90,7 @@ impl Service {
     }
 
     /// A dry run of a new booking for the user with this address.
+    #[crate::boxed]
     pub async fn check_for(
         &self,
         caller: &Caller,

@@ -26,6 +26,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the booking is not known to the caller or one cannot check in to it now.
+    #[crate::boxed]
     pub async fn check_in(
         &self,
         caller: &Caller,
@@ -42,6 +43,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the caller is not staff of the booking's space, or the booking is over or more than a day away.
+    #[crate::boxed]
     pub async fn record_arrival(
         &self,
         caller: &Caller,
@@ -59,6 +61,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the code is not the desk's, there is no matching booking, or check-in is not open.
+    #[crate::boxed]
     pub async fn check_in_at_desk(
         &self,
         caller: &Caller,
@@ -99,6 +102,7 @@ impl Service {
     }
 
     /// The times of today until which the caller could book a desk from its running slot on, by this node's state.
+    #[crate::boxed]
     pub async fn walk_in_ends(
         &self,
         caller: &Caller,
@@ -127,6 +131,7 @@ impl Service {
     }
 
     /// A desk and its check-in code. For administrators.
+    #[crate::boxed]
     pub async fn desk_code(
         &self,
         admin: &Admin,

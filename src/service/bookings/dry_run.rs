@@ -54,6 +54,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the caller may not ask that, there is no such desk, user or booking, or an interval is invalid.
+    #[crate::boxed]
     pub async fn check(
         &self,
         caller: &Caller,

@@ -70,6 +70,7 @@ impl std::fmt::Debug for FeedToken {
 
 impl Service {
     /// Opens the caller's feed to a new token; an earlier one opens nothing from now on.
+    #[crate::boxed]
     pub async fn open_feed(
         &self,
         caller: &Caller,
@@ -89,6 +90,7 @@ impl Service {
     }
 
     /// Closes the caller's feed.
+    #[crate::boxed]
     pub async fn close_feed(&self, caller: &Caller, write: &Write) -> Result<u64, Failure> {
         let (actor, user) = (caller.actor(), caller.user);
         let command = Command::CloseFeed { user };
@@ -100,6 +102,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if it opens none.
+    #[crate::boxed]
     pub async fn feed(
         &self,
         consistency: Consistency,
@@ -115,6 +118,7 @@ impl Service {
     }
 
     /// One booking of the caller's, or of a space that they manage, as a calendar file.
+    #[crate::boxed]
     pub async fn calendar_of_booking(
         &self,
         caller: &Caller,
@@ -135,6 +139,7 @@ impl Service {
     }
 
     /// Returns the calendar of a desk's bookings and blocks.
+    #[crate::boxed]
     pub async fn feed_of_desk(
         &self,
         admin: &Admin,

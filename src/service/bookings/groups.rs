@@ -57,6 +57,7 @@ impl Service {
     ///
     /// # Errors
     /// Returns the conflicts of all seats, or the reason why the command could not be decided.
+    #[crate::boxed]
     pub async fn book_group(
         &self,
         caller: &Caller,
@@ -75,6 +76,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the caller did not make it or none can be given up.
+    #[crate::boxed]
     pub async fn cancel_group(
         &self,
         caller: &Caller,
@@ -90,6 +92,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the group does not exist or the caller may not see it.
+    #[crate::boxed]
     pub async fn group(
         &self,
         caller: &Caller,

@@ -52,6 +52,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the space or a user is not known or a row does not lie on the grid.
+    #[crate::boxed]
     pub async fn import(
         &self,
         admin: &Admin,

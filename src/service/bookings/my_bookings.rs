@@ -55,6 +55,7 @@ impl BookingWithPlace {
 
 impl Service {
     /// The caller's bookings with their places, newest first, and where the next page begins.
+    #[crate::boxed]
     pub async fn bookings_with_places(
         &self,
         caller: &Caller,
@@ -77,6 +78,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the booking does not exist or the caller may not see it.
+    #[crate::boxed]
     pub async fn booking_with_place(
         &self,
         caller: &Caller,
@@ -102,6 +104,7 @@ impl Service {
 
     /// Adds the places to bookings that were just shown. A desk that has had a booking is never deleted, so a local read is
     /// enough.
+    #[crate::boxed]
     pub async fn with_places(
         &self,
         shown: Vec<ShownBooking>,
@@ -115,6 +118,7 @@ impl Service {
     }
 
     /// Returns the caller's waitlist entries with their places, oldest first.
+    #[crate::boxed]
     pub async fn waits_with_places(
         &self,
         caller: &Caller,
@@ -146,6 +150,7 @@ impl Service {
     }
 
     /// A desk and its space, as this node knows them, if the viewer may see them.
+    #[crate::boxed]
     pub async fn desk_with_space(
         &self,
         viewer: Viewer,
@@ -160,6 +165,7 @@ impl Service {
     }
 
     /// Returns a desk's label from this node's state.
+    #[crate::boxed]
     pub async fn desk_label(&self, desk: DeskId) -> Result<Option<String>, Failure> {
         let label = |view: &ReadView<'_>| query::desk(view.store, desk).map(|desk| desk.label);
         Ok(self.read_local(label)?.value.map(String::from))

@@ -51,6 +51,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the space is not known or is not theirs to manage.
+    #[crate::boxed]
     pub async fn outside_hours(
         &self,
         staff: &Staff,

@@ -52,6 +52,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if it is not the caller's or is not running.
+    #[crate::boxed]
     pub async fn end_booking(
         &self,
         caller: &Caller,

@@ -68,6 +68,7 @@ impl Service {
     ///
     /// # Errors
     /// Returns the conflicts of all occurrences, or the reason why the command could not be decided.
+    #[crate::boxed]
     pub async fn book_series(
         &self,
         caller: &Caller,
@@ -122,6 +123,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the series does not exist or the caller may not see it.
+    #[crate::boxed]
     pub async fn series(
         &self,
         caller: &Caller,

@@ -73,6 +73,7 @@ impl Service {
     ///
     /// # Errors
     /// Returns the conflicts of all occurrences, or the reason why the command could not be decided.
+    #[crate::boxed]
     pub async fn change_series(
         &self,
         caller: &Caller,
@@ -99,6 +100,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if it is not the caller's or none can be given up.
+    #[crate::boxed]
     pub async fn cancel_series(
         &self,
         caller: &Caller,

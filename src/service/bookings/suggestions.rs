@@ -61,6 +61,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such space or the interval is invalid.
+    #[crate::boxed]
     pub async fn suggest(
         &self,
         caller: &Caller,

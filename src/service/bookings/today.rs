@@ -116,6 +116,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such space, or the caller does not manage it.
+    #[crate::boxed]
     pub async fn today(
         &self,
         caller: &Caller,

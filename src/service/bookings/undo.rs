@@ -17,6 +17,7 @@ use crate::{Caller, Failure, Indexed, ReadView, Service, Write};
 
 impl Service {
     /// Takes a check-in back, for staff.
+    #[crate::boxed]
     pub async fn undo_check_in(
         &self,
         caller: &Caller,
@@ -32,6 +33,7 @@ impl Service {
     }
 
     /// Cancels a booking, for staff. Unlike [`Self::cancel`], this works for a booking that has started, if it is only minutes old.
+    #[crate::boxed]
     pub async fn undo_booking(
         &self,
         caller: &Caller,
@@ -58,6 +60,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails as a new booking would, or if the booking's guest has been erased.
+    #[crate::boxed]
     pub async fn restore_booking(
         &self,
         caller: &Caller,

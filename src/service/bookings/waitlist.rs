@@ -55,6 +55,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if a desk is free, the rules say no to the interval or the user.
+    #[crate::boxed]
     pub async fn join_waitlist(
         &self,
         caller: &Caller,
@@ -135,6 +136,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the entry does not exist or the caller may not see it.
+    #[crate::boxed]
     pub async fn leave_waitlist(
         &self,
         caller: &Caller,
@@ -150,6 +152,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the entry does not exist, the caller may not see it, or it has no hold.
+    #[crate::boxed]
     pub async fn confirm_hold(
         &self,
         caller: &Caller,
@@ -163,6 +166,7 @@ impl Service {
     }
 
     /// Returns the caller's waitlist entries, oldest first.
+    #[crate::boxed]
     pub async fn waitlist(
         &self,
         caller: &Caller,
@@ -179,6 +183,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the entry does not exist or the caller may not see it.
+    #[crate::boxed]
     pub async fn waiting(
         &self,
         caller: &Caller,
@@ -195,6 +200,7 @@ impl Service {
     }
 
     /// Re-resolves the waitlist entries that depend on an outdated schedule. The leader calls this periodically.
+    #[crate::boxed]
     pub async fn resolve_waitlists(&self) {
         for _ in 0..CATCH_UP_TRIES {
             let Some(command) = self.next_resolution() else {

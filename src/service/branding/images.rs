@@ -61,6 +61,7 @@ impl Weighter<ImageId, Image> for Size {
 
 impl Service {
     /// The picture of a hall; space and hall are given by id or name. Only staff see that of an archived hall.
+    #[crate::boxed]
     pub async fn hall_image(
         &self,
         viewer: Viewer,
@@ -82,6 +83,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such hall, and at the field `/image` if the file is no image that can be used.
+    #[crate::boxed]
     pub async fn put_hall_image(
         &self,
         admin: &Admin,
@@ -106,6 +108,7 @@ impl Service {
     }
 
     /// Removes the picture of a hall, if it has one. Returns the log index.
+    #[crate::boxed]
     pub async fn remove_hall_image(
         &self,
         admin: &Admin,

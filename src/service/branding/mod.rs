@@ -24,6 +24,7 @@ impl Service {
         read.map(|indexed| indexed.value).unwrap_or_default()
     }
 
+    #[crate::boxed]
     pub async fn branding(
         &self,
         admin: &Admin,
@@ -34,6 +35,7 @@ impl Service {
     }
 
     /// The logo, which is public: the sign-in page shows it.
+    #[crate::boxed]
     pub async fn logo(&self, consistency: Consistency) -> Result<Indexed<Image>, Failure> {
         let indexed = self.read(Viewer::Stranger, consistency, |view| {
             self.image_in(view, query::branding(view.store).logo?)
@@ -45,6 +47,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails at the field `/logo` if the file is no image that can be used, and if the branding has another version.
+    #[crate::boxed]
     pub async fn change_branding(
         &self,
         admin: &Admin,

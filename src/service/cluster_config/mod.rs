@@ -168,6 +168,7 @@ impl Service {
     }
 
     /// The configuration on this node. An administrator sees only `[mail]`.
+    #[crate::boxed]
     pub async fn cluster_config(
         &self,
         admin: &Admin,
@@ -205,6 +206,7 @@ impl Service {
     /// # Errors
     /// [`Failure::Fields`] with the [`pointer()`] of each key, and the code `unknown`, `malformed`, `no_data_key`, `secret_missing` or
     /// `unreachable`; [`Failure::UpgradePending`].
+    #[crate::boxed]
     pub async fn change_cluster_config(
         &self,
         admin: &Admin,
@@ -243,6 +245,7 @@ impl Service {
     }
 
     /// Stores the values that this node's file and environment set. Secrets are left out if the cluster has no data key.
+    #[crate::boxed]
     pub async fn adopt_cluster_config(
         &self,
         write: &Write,
@@ -260,6 +263,7 @@ impl Service {
     ///
     /// # Errors
     /// [`Failure::Control`] with [`ControlError::Refused`], whose text says why it was not sent.
+    #[crate::boxed]
     pub async fn send_test_email(
         &self,
         admin: &Admin,

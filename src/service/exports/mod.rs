@@ -90,8 +90,9 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such space, if there are too many rows for one file, or if other exports keep the node busy.
+    #[crate::boxed]
     pub async fn export_list(
-        self: &Arc<Self>,
+        self: &'async_recursion Arc<Self>,
         admin: &Admin,
         subject: Subject,
         format: Format,

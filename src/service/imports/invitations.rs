@@ -36,6 +36,7 @@ impl Service {
     /// # Errors
     /// Refuses with `invite_invalid` if the member does not [need an invitation](mesto_booking::imports::needs_invitation).
     /// Refuses an administrator's link: the person who copied it would keep that role after losing their own.
+    #[crate::boxed]
     pub async fn invitation_link(
         &self,
         admin: &Admin,

@@ -167,8 +167,9 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the file cannot be read or is ambiguous, or the space is not known.
+    #[crate::boxed]
     pub async fn import_file(
-        self: &Arc<Self>,
+        self: &'async_recursion Arc<Self>,
         admin: &Admin,
         context: &Context,
         import: &Import,
@@ -180,6 +181,7 @@ impl Service {
     }
 
     /// The first half of [`Self::import_file`], for a caller who shows a preview or offers the refused rows.
+    #[crate::boxed]
     pub async fn read_import_file(
         &self,
         kind: Kind,
@@ -190,8 +192,9 @@ impl Service {
     }
 
     /// The second half of [`Self::import_file`].
+    #[crate::boxed]
     pub async fn import_table(
-        self: &Arc<Self>,
+        self: &'async_recursion Arc<Self>,
         admin: &Admin,
         context: &Context,
         import: &Import,
@@ -203,8 +206,9 @@ impl Service {
 
     /// Imports desks that come from no file; the report counts them from 1. Missing halls are made, and desks without a position are
     /// laid out in rows.
+    #[crate::boxed]
     pub async fn import_desks(
-        self: &Arc<Self>,
+        self: &'async_recursion Arc<Self>,
         admin: &Admin,
         context: &Context,
         space: &str,
@@ -225,6 +229,7 @@ impl Service {
     }
 
     /// The import that this node is running.
+    #[crate::boxed]
     pub async fn import_progress(
         &self,
         admin: &Admin,

@@ -137,6 +137,7 @@ impl Term {
 
 impl Mailer {
     /// Runs until it is stopped, and finishes the work in progress before returning.
+    #[crate::boxed]
     pub async fn run(self, mut stop: watch::Receiver<bool>) {
         let mut applied = self.service.replica().applied();
         let mut term = None::<Term>;

@@ -129,6 +129,7 @@ impl Service {
     }
 
     /// The state of the outbox, with a page of failed emails.
+    #[crate::boxed]
     pub async fn mail_state(
         &self,
         admin: &Admin,
@@ -161,6 +162,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the email does not exist or the command could not be decided.
+    #[crate::boxed]
     pub async fn decide_email(
         &self,
         admin: &Admin,
@@ -179,6 +181,7 @@ impl Service {
     }
 
     /// The caller's notification preferences.
+    #[crate::boxed]
     pub async fn preferences(
         &self,
         caller: &Caller,
@@ -191,6 +194,7 @@ impl Service {
     }
 
     /// Sets the caller's notification preferences.
+    #[crate::boxed]
     pub async fn set_preferences(
         &self,
         caller: &Caller,
@@ -206,6 +210,7 @@ impl Service {
     }
 
     /// Makes this the language of the caller's emails, unless they have chosen one or it is the cluster's anyway.
+    #[crate::boxed]
     pub async fn adopt_language(
         &self,
         caller: &Caller,

@@ -77,6 +77,7 @@ impl SmtpTransport {
     }
 
     /// Connects, sets up TLS, logs in, names the sender and quits, within ten seconds. It sends no email.
+    #[crate::boxed]
     pub async fn check(&self) -> Result<(), SmtpReport> {
         let mut session = Session::new(&self.server, Some(Instant::now() + TEST_TIMEOUT));
         quit(Box::pin(session.open()).await?);
@@ -84,6 +85,7 @@ impl SmtpTransport {
     }
 
     /// Sends one email over a new connection, within ten seconds. Returns the server's final reply, such as `250 2.0.0 queued`.
+    #[crate::boxed]
     pub async fn send_reporting(&self, email: &Email) -> Result<String, SmtpReport> {
         let mut session = Session::new(&self.server, Some(Instant::now() + TEST_TIMEOUT));
         let (to, message) = self

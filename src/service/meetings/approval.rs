@@ -9,6 +9,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the caller does not manage its space, or it is not pending.
+    #[crate::boxed]
     pub async fn approve(
         &self,
         staff: &Staff,
@@ -28,6 +29,7 @@ impl Service {
     ///
     /// # Errors
     /// As [`Self::approve`].
+    #[crate::boxed]
     pub async fn decline(
         &self,
         staff: &Staff,

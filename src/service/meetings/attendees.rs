@@ -22,6 +22,7 @@ pub struct Invitation {
 
 impl Service {
     /// The meetings that the caller is invited to, newest first, and where the next page begins.
+    #[crate::boxed]
     pub async fn invitations(
         &self,
         caller: &Caller,
@@ -52,6 +53,7 @@ impl Service {
     }
 
     /// Declines an invitation; doing it again changes nothing.
+    #[crate::boxed]
     pub async fn decline_attendance(
         &self,
         caller: &Caller,
@@ -66,6 +68,7 @@ impl Service {
     }
 
     /// Records that an attendee has come, and tells the organiser.
+    #[crate::boxed]
     pub async fn check_in_attendee(
         &self,
         staff: &Staff,

@@ -64,6 +64,7 @@ pub struct PairingCode {
 
 impl Service {
     /// Makes a device. Its token is returned this once.
+    #[crate::boxed]
     pub async fn create_device(
         &self,
         admin: &Admin,
@@ -109,6 +110,7 @@ impl Service {
     }
 
     /// Every device, oldest first.
+    #[crate::boxed]
     pub async fn devices(
         &self,
         admin: &Admin,
@@ -123,6 +125,7 @@ impl Service {
         .await
     }
 
+    #[crate::boxed]
     pub async fn change_device(
         &self,
         admin: &Admin,
@@ -153,6 +156,7 @@ impl Service {
     }
 
     /// Deletes a device, whose token stops working at once.
+    #[crate::boxed]
     pub async fn delete_device(
         &self,
         admin: &Admin,
@@ -170,6 +174,7 @@ impl Service {
     }
 
     /// Issues the code that pairs one tablet as a display, in place of an earlier code.
+    #[crate::boxed]
     pub async fn offer_pairing(
         &self,
         admin: &Admin,
@@ -208,6 +213,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the code is wrong, used or has expired, or after too many wrong codes.
+    #[crate::boxed]
     pub async fn pair(
         &self,
         client: IpAddr,
@@ -251,6 +257,7 @@ impl Service {
     }
 
     /// The device that has this token, by the newest state.
+    #[crate::boxed]
     pub async fn authenticate_device(&self, token: &str) -> Result<Device, Failure> {
         let hash = TokenHash::new(
             SecretToken::parse(token)

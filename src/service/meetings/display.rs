@@ -103,6 +103,7 @@ impl Service {
     }
 
     /// Presses a button of a display.
+    #[crate::boxed]
     pub async fn press(
         &self,
         display: &Device,

@@ -22,6 +22,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the device is not a door of this space, which is named by id or slug.
+    #[crate::boxed]
     pub async fn enter(
         &self,
         context: &Context,

@@ -120,6 +120,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails alike if there is no such space and if it has no room for the public.
+    #[crate::boxed]
     pub async fn public_rooms(
         &self,
         consistency: Consistency,
@@ -167,6 +168,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the room cannot be had then, after too many requests, or if the cluster sends no email.
+    #[crate::boxed]
     pub async fn request_room(
         &self,
         context: &Context,
@@ -241,6 +243,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the link is not valid, or the room can no longer be had.
+    #[crate::boxed]
     pub async fn confirm_request(
         &self,
         context: &Context,
@@ -272,6 +275,7 @@ impl Service {
     }
 
     /// Cancels the booking of a link.
+    #[crate::boxed]
     pub async fn withdraw_request(
         &self,
         context: &Context,
@@ -294,6 +298,7 @@ impl Service {
     }
 
     /// The state of the request of a link. It changes nothing, because mail scanners follow links.
+    #[crate::boxed]
     pub async fn request_state(&self, token: &str) -> Result<RequestState, Failure> {
         if let Some(booking) = self.booking_of_request(token).await? {
             return Ok(RequestState::Confirmed(Box::new(booking.value)));

@@ -17,6 +17,7 @@ pub type GivenAnswers = BTreeMap<String, Value>;
 
 impl Service {
     /// A desk's space with the rules and questions of the desk's zone, as this node knows them.
+    #[crate::boxed]
     pub async fn rules_at(
         &self,
         viewer: Viewer,

@@ -34,6 +34,7 @@ pub struct ShownVisitor {
 
 impl Service {
     /// Expects a visitor in a space, which is named by id or slug.
+    #[crate::boxed]
     pub async fn expect_visitor(
         &self,
         caller: &Caller,
@@ -73,6 +74,7 @@ impl Service {
     }
 
     /// The visitors of a space on a date, or from today on, in order of time. Staff get all of them, and a member their own.
+    #[crate::boxed]
     pub async fn visitors(
         &self,
         caller: &Caller,
@@ -105,6 +107,7 @@ impl Service {
     }
 
     /// Records that a visitor has come, and tells the host.
+    #[crate::boxed]
     pub async fn check_in_visitor(
         &self,
         caller: &Caller,
@@ -116,6 +119,7 @@ impl Service {
             .await
     }
 
+    #[crate::boxed]
     pub async fn remove_visitor(
         &self,
         caller: &Caller,

@@ -53,6 +53,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the desk or the user is unknown, or the user has too many desks.
+    #[crate::boxed]
     pub async fn assign_desk(
         &self,
         admin: &Admin,
@@ -88,6 +89,7 @@ impl Service {
     }
 
     /// The owners of desks, in the same order.
+    #[crate::boxed]
     pub async fn owners(
         &self,
         admin: &Admin,
@@ -102,6 +104,7 @@ impl Service {
     }
 
     /// The desks that are assigned to the caller, without the archived ones.
+    #[crate::boxed]
     pub async fn own_desks(
         &self,
         caller: &Caller,
@@ -120,6 +123,7 @@ impl Service {
     /// # Errors
     /// Fails if the caller is neither its owner nor staff, the time has passed, or another user has booked the time to take
     /// back.
+    #[crate::boxed]
     pub async fn change_release(
         &self,
         caller: &Caller,

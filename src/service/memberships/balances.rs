@@ -44,6 +44,7 @@ impl MemberMonth {
 
 impl Service {
     /// The caller's plan and allowances in a month, by default the current one.
+    #[crate::boxed]
     pub async fn allowance(
         &self,
         caller: &Caller,

@@ -55,6 +55,7 @@ pub struct TeamMember {
 
 impl Service {
     /// The caller's team in a month, by default the current one; `None` without a team.
+    #[crate::boxed]
     pub async fn my_team(
         &self,
         caller: &Caller,
@@ -115,6 +116,7 @@ impl Service {
     }
 
     /// The bookings of the caller's team in a month, by start, without titles and guests' names. Only for a manager.
+    #[crate::boxed]
     pub async fn team_bookings(
         &self,
         caller: &Caller,
@@ -151,6 +153,7 @@ impl Service {
     }
 
     /// The open invitations to the caller's address, with the names of their teams.
+    #[crate::boxed]
     pub async fn my_team_invitations(
         &self,
         caller: &Caller,
@@ -176,6 +179,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the caller manages no team, or has invited too many people lately.
+    #[crate::boxed]
     pub async fn invite_to_team(
         &self,
         caller: &Caller,
@@ -200,6 +204,7 @@ impl Service {
         outcome!(proposed, TeamInvitation)
     }
 
+    #[crate::boxed]
     pub async fn accept_team_invitation(
         &self,
         caller: &Caller,
@@ -215,6 +220,7 @@ impl Service {
     }
 
     /// Declines an invitation to the caller, or withdraws one of the team that the caller manages.
+    #[crate::boxed]
     pub async fn delete_team_invitation(
         &self,
         caller: &Caller,
@@ -229,6 +235,7 @@ impl Service {
     }
 
     /// Removes a member, named by id or email, from the team that the caller manages.
+    #[crate::boxed]
     pub async fn remove_from_team(
         &self,
         caller: &Caller,

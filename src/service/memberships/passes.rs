@@ -17,6 +17,7 @@ use crate::{
 
 impl Service {
     /// The passes of a user, who is named by id or email; oldest first.
+    #[crate::boxed]
     pub async fn passes(
         &self,
         staff: &Staff,
@@ -32,6 +33,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such user, or the pass has expired where the user books.
+    #[crate::boxed]
     pub async fn give_pass(
         &self,
         staff: &Staff,
@@ -64,6 +66,7 @@ impl Service {
     }
 
     /// Takes a pass away. The bookings that it covers stay covered.
+    #[crate::boxed]
     pub async fn remove_pass(
         &self,
         staff: &Staff,

@@ -35,6 +35,7 @@ pub type Place = (Space, Vec<Hall>);
 
 impl Service {
     /// All plans, oldest first.
+    #[crate::boxed]
     pub async fn plans(
         &self,
         admin: &Admin,
@@ -45,6 +46,7 @@ impl Service {
     }
 
     /// A plan, by id or name.
+    #[crate::boxed]
     pub async fn plan(
         &self,
         admin: &Admin,
@@ -56,6 +58,7 @@ impl Service {
     }
 
     /// The spaces and zones that a plan can list, and by which its lists are named.
+    #[crate::boxed]
     pub async fn plan_places(
         &self,
         caller: &Caller,
@@ -68,6 +71,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the plan, a space or a zone is unknown, the name is taken, or the plan has another version.
+    #[crate::boxed]
     pub async fn save_plan(
         &self,
         admin: &Admin,
@@ -96,6 +100,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such plan, or it has members.
+    #[crate::boxed]
     pub async fn delete_plan(
         &self,
         admin: &Admin,

@@ -121,6 +121,7 @@ pub struct MemberBookings {
 
 impl Service {
     /// The statement of a month, by default the current one.
+    #[crate::boxed]
     pub async fn statement(
         &self,
         admin: &Admin,
@@ -192,6 +193,7 @@ impl Service {
     }
 
     /// The month of one member, who is named by id or email.
+    #[crate::boxed]
     pub async fn member_statement(
         &self,
         admin: &Admin,

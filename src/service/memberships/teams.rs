@@ -46,6 +46,7 @@ pub struct MembershipRequest {
 
 impl Service {
     /// All teams, oldest first.
+    #[crate::boxed]
     pub async fn teams(
         &self,
         admin: &Admin,
@@ -56,6 +57,7 @@ impl Service {
     }
 
     /// A team, by id or name.
+    #[crate::boxed]
     pub async fn team(
         &self,
         admin: &Admin,
@@ -70,6 +72,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the team or a zone is unknown, the name is taken, or the team has another version.
+    #[crate::boxed]
     pub async fn save_team(
         &self,
         admin: &Admin,
@@ -100,6 +103,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such team, or it has members.
+    #[crate::boxed]
     pub async fn delete_team(
         &self,
         admin: &Admin,

@@ -144,6 +144,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such space.
+    #[crate::boxed]
     pub async fn usage(
         &self,
         admin: &Admin,

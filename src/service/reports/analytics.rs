@@ -128,6 +128,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the space does not exist, or the range of months is empty or too long.
+    #[crate::boxed]
     pub async fn analytics(
         &self,
         admin: &Admin,

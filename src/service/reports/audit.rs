@@ -87,6 +87,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the space or the user is not known.
+    #[crate::boxed]
     pub async fn audit(
         &self,
         admin: &Admin,
@@ -101,6 +102,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the state is not available at that consistency. A broken chain is a result, not an error.
+    #[crate::boxed]
     pub async fn verify_ledger(
         &self,
         admin: &Admin,

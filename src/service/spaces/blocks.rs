@@ -33,6 +33,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if conflicting bookings should not or cannot be cancelled, or if the space or a desk is unknown.
+    #[crate::boxed]
     pub async fn create_block(
         &self,
         staff: &Staff,
@@ -74,6 +75,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the space or the block is not known.
+    #[crate::boxed]
     pub async fn delete_block(
         &self,
         staff: &Staff,
@@ -88,6 +90,7 @@ impl Service {
     }
 
     /// Lists a space's blocks, oldest first and including recently ended ones, with the cursor of the next page.
+    #[crate::boxed]
     pub async fn blocks(
         &self,
         staff: &Staff,
@@ -108,6 +111,7 @@ impl Service {
     }
 
     /// Lists a space's blocks that have not ended, in order of end, with the cursor of the next page.
+    #[crate::boxed]
     pub async fn blocks_to_end(
         &self,
         staff: &Staff,

@@ -135,6 +135,7 @@ impl Day {
 
 impl Service {
     /// A local day of a space, named by id or slug. The slots of the booking `moving` count as free.
+    #[crate::boxed]
     pub async fn day(
         &self,
         caller: Option<&Caller>,
@@ -148,6 +149,7 @@ impl Service {
     }
 
     /// Like [`Self::day`], for a booking that spans `nights` midnights.
+    #[crate::boxed]
     pub async fn days(
         &self,
         caller: Option<&Caller>,
@@ -167,6 +169,7 @@ impl Service {
     }
 
     /// As [`Self::days`] from this node's state, for the page of a booking. Its space may be archived by now.
+    #[crate::boxed]
     pub async fn days_of_booking(
         &self,
         caller: &Caller,

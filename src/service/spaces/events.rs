@@ -125,8 +125,9 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such space or too many streams are open.
+    #[crate::boxed]
     pub async fn follow(
-        self: &Arc<Self>,
+        self: &'async_recursion Arc<Self>,
         viewer: Viewer,
         space: &str,
         after: Option<u64>,
@@ -200,6 +201,7 @@ impl Subscription {
     }
 
     /// The next item; `None` where the stream ends.
+    #[crate::boxed]
     pub async fn next(&mut self) -> Option<Item> {
         let item = self.receive().await?;
         // The change that hides a space comes before all that must stay hidden. In a private space, the session may end at any time.

@@ -43,6 +43,7 @@ pub struct SpaceCounts {
 
 impl Service {
     /// Spaces with how much is in them, oldest first.
+    #[crate::boxed]
     pub async fn counted_spaces(
         &self,
         admin: &Admin,
@@ -134,6 +135,7 @@ impl Service {
     }
 
     /// A whole space, by id or slug, for an administrator.
+    #[crate::boxed]
     pub async fn exported_space(
         &self,
         admin: &Admin,
@@ -147,6 +149,7 @@ impl Service {
     }
 
     /// A hall of a space with all that is in it, by id or name.
+    #[crate::boxed]
     pub async fn floor(
         &self,
         admin: &Admin,
@@ -167,6 +170,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the space or the hall is not known or the hall has another version.
+    #[crate::boxed]
     pub async fn put_floor(
         &self,
         admin: &Admin,
@@ -214,6 +218,7 @@ impl Service {
     }
 
     /// A desk.
+    #[crate::boxed]
     pub async fn desk(
         &self,
         admin: &Admin,
@@ -227,6 +232,7 @@ impl Service {
     }
 
     /// Switches a desk on or off; its bookings stay.
+    #[crate::boxed]
     pub async fn switch_desk(
         &self,
         admin: &Admin,

@@ -37,6 +37,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such space, or the caller must still verify their address.
+    #[crate::boxed]
     pub async fn people(
         &self,
         caller: &Caller,
@@ -89,6 +90,7 @@ impl Service {
     }
 
     /// The name of whoever has a desk within a time, if they have agreed to be shown. From this node's state.
+    #[crate::boxed]
     pub async fn shown_at(
         &self,
         caller: &Caller,
@@ -106,6 +108,7 @@ impl Service {
     }
 
     /// Adds to a day who is in one of its halls within a time: the first page, from this node's state.
+    #[crate::boxed]
     pub async fn add_people(
         &self,
         caller: &Caller,

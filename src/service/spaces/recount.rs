@@ -21,6 +21,7 @@ const RECOUNTS_TRIED: usize = 8;
 
 impl Service {
     /// Takes some steps of the recounts that are due. After a failure, the leader's next poll continues.
+    #[crate::boxed]
     pub async fn recount_bookings(&self) {
         if let Err(failure) = self.take_recount_steps().await {
             tracing::debug!(?failure, "a recount failed; it will be retried");

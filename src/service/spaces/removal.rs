@@ -79,11 +79,12 @@ impl Service {
     ///
     /// # Errors
     /// Fails if it has bookings that have not ended and are not to be cancelled; [`Failure::After`] if it is archived by now.
+    #[crate::boxed]
     pub async fn remove(
         &self,
         admin: &Admin,
         write: &Write,
-        name: TargetName<'_>,
+        name: TargetName<'async_recursion>,
         options: &RemovalOptions,
     ) -> Result<Indexed<Removed>, Failure> {
         let (actor, key) = (admin.actor(), write.dedup(self, admin.actor()));
@@ -142,11 +143,12 @@ impl Service {
     ///
     /// # Errors
     /// Fails if it does not exist, or is a desk of an archived hall.
+    #[crate::boxed]
     pub async fn restore(
         &self,
         admin: &Admin,
         write: &Write,
-        name: TargetName<'_>,
+        name: TargetName<'async_recursion>,
     ) -> Result<u64, Failure> {
         let found = self.locate(admin, Consistency::Linearizable, name).await;
         let command = found.map(|found| Command::Restore {
@@ -158,17 +160,19 @@ impl Service {
     }
 
     /// The space, hall or desk with this name, archived or not.
+    #[crate::boxed]
     pub async fn locate(
         &self,
         admin: &Admin,
         consistency: Consistency,
-        name: TargetName<'_>,
+        name: TargetName<'async_recursion>,
     ) -> Result<Indexed<Located>, Failure> {
         let indexed = self.read_as_admin_at(admin, consistency, |view| locate(view, name));
         indexed.await?.transpose()
     }
 
     /// The archived halls and desks of a space, named by id or slug.
+    #[crate::boxed]
     pub async fn archived_parts(
         &self,
         admin: &Admin,

@@ -87,6 +87,7 @@ impl Service {
     ///
     /// # Errors
     /// Where the space is not known, there are too many webhooks, or it could not be decided.
+    #[crate::boxed]
     pub async fn create_webhook(
         &self,
         admin: &Admin,
@@ -107,6 +108,7 @@ impl Service {
     }
 
     /// Gives a webhook a new secret, shown as at first; the old one signs too for as long as asked.
+    #[crate::boxed]
     pub async fn rotate_webhook_secret(
         &self,
         admin: &Admin,
@@ -153,6 +155,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the webhook does not exist or has another version, or the command could not be decided.
+    #[crate::boxed]
     pub async fn change_webhook(
         &self,
         admin: &Admin,
@@ -175,6 +178,7 @@ impl Service {
     }
 
     /// Moves a webhook's cursor to a log index.
+    #[crate::boxed]
     pub async fn replay_webhook(
         &self,
         admin: &Admin,
@@ -190,6 +194,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the webhook or message does not exist, too many redeliveries are pending, or the command could not be decided.
+    #[crate::boxed]
     pub async fn replay_message(
         &self,
         admin: &Admin,
@@ -226,6 +231,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if the webhook does not exist or is switched off, or the command could not be decided.
+    #[crate::boxed]
     pub async fn ping_webhook(
         &self,
         admin: &Admin,
@@ -237,6 +243,7 @@ impl Service {
         outcome!(proposed, Message)
     }
 
+    #[crate::boxed]
     pub async fn delete_webhook(
         &self,
         admin: &Admin,
@@ -249,6 +256,7 @@ impl Service {
     }
 
     /// Webhooks, oldest first.
+    #[crate::boxed]
     pub async fn webhooks(
         &self,
         admin: &Admin,
@@ -262,6 +270,7 @@ impl Service {
         .await
     }
 
+    #[crate::boxed]
     pub async fn webhook(
         &self,
         admin: &Admin,

@@ -70,6 +70,7 @@ struct Memory {
 
 impl Dispatcher {
     /// Runs until it is stopped, and finishes the work in progress before returning.
+    #[crate::boxed]
     pub async fn run(self, mut stop: watch::Receiver<bool>) {
         let mut applied = self.service.replica().applied();
         let mut rounds = JoinSet::<Ended>::new();

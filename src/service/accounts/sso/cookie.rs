@@ -48,6 +48,7 @@ impl Started {
 
 impl Service {
     /// The cookie's value: the signing key's id, the MAC and the payload.
+    #[crate::boxed]
     pub async fn sign_in_cookie(
         &self,
         context: &Context,
@@ -60,6 +61,7 @@ impl Service {
     }
 
     /// The sign-in in a cookie; `None` if it is forged or has expired.
+    #[crate::boxed]
     pub async fn started_sign_in(&self, cookie: &str) -> Result<Option<Started>, Failure> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(cookie).unwrap_or_default();
         let parts = bytes

@@ -45,6 +45,7 @@ pub struct ProviderRequest {
 
 impl Service {
     /// All providers, oldest first.
+    #[crate::boxed]
     pub async fn providers(
         &self,
         admin: &Admin,
@@ -54,6 +55,7 @@ impl Service {
             .await
     }
 
+    #[crate::boxed]
     pub async fn provider(
         &self,
         admin: &Admin,
@@ -71,6 +73,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if discovery fails, a space or a plan is unknown, or the provider has another version.
+    #[crate::boxed]
     pub async fn save_provider(
         &self,
         admin: &Admin,
@@ -216,6 +219,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails if there is no such provider, or it is the last one and passwords are off.
+    #[crate::boxed]
     pub async fn delete_provider(
         &self,
         admin: &Admin,
@@ -229,6 +233,7 @@ impl Service {
             .index)
     }
 
+    #[crate::boxed]
     pub async fn allows_passwords(
         &self,
         admin: &Admin,
@@ -244,6 +249,7 @@ impl Service {
     ///
     /// # Errors
     /// Fails to turn them off while there is no provider.
+    #[crate::boxed]
     pub async fn allow_passwords(
         &self,
         admin: &Admin,
@@ -262,6 +268,7 @@ impl Service {
     }
 
     /// Removes the identities of a user, by id or email, so that the next sign-in links the account again.
+    #[crate::boxed]
     pub async fn unlink_identities(
         &self,
         admin: &Admin,

@@ -89,6 +89,7 @@ pub struct Attempt {
 }
 
 impl Service {
+    #[crate::boxed]
     pub async fn sign_in_methods(
         &self,
         consistency: Consistency,
@@ -120,6 +121,7 @@ impl Service {
     }
 
     /// Whether the caller's account has a password.
+    #[crate::boxed]
     pub async fn has_password(
         &self,
         caller: &Caller,
@@ -144,6 +146,7 @@ impl Service {
     }
 
     /// Begins a sign-in, and returns it with the provider's URL. `origin` is where the browser reaches the pages.
+    #[crate::boxed]
     pub async fn begin_provider_sign_in(
         &self,
         number: u8,
@@ -168,6 +171,7 @@ impl Service {
     }
 
     /// Checks the provider's response, and adds what the provider asserts to `started`.
+    #[crate::boxed]
     pub async fn verify_callback(
         &self,
         number: u8,
@@ -241,6 +245,7 @@ impl Service {
     }
 
     /// Opens the session of a verified sign-in. The outer error is one that a retry with the same `attempt` may overcome.
+    #[crate::boxed]
     pub async fn finish_provider_sign_in(
         &self,
         context: &Context,

@@ -93,6 +93,7 @@ impl WholeSpace {
 
 impl Service {
     /// Spaces that are not archived, oldest first.
+    #[crate::boxed]
     pub async fn spaces(
         &self,
         viewer: Viewer,
@@ -107,6 +108,7 @@ impl Service {
     }
 
     /// As [`Self::spaces`], with the archived ones.
+    #[crate::boxed]
     pub async fn spaces_with_archived(
         &self,
         admin: &Admin,
@@ -143,6 +145,7 @@ impl Service {
     }
 
     /// A space that is not archived, by id or slug.
+    #[crate::boxed]
     pub async fn space(
         &self,
         viewer: Viewer,
@@ -157,6 +160,7 @@ impl Service {
     }
 
     /// A space that the caller manages, by id or slug. It may be archived.
+    #[crate::boxed]
     pub async fn managed_space(
         &self,
         staff: &Staff,

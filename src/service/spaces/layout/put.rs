@@ -193,6 +193,7 @@ impl Service {
     /// # Errors
     /// Returns the failure of the first step that was refused or has an unknown outcome, in [`Failure::After`] if an earlier
     /// step succeeded. Putting the same plan again resumes from there.
+    #[crate::boxed]
     pub async fn put_space(
         &self,
         admin: &Admin,
@@ -219,6 +220,7 @@ impl Service {
     ///
     /// # Errors
     /// As [`Self::put_space`], and [`Refusal::SlugTaken`].
+    #[crate::boxed]
     pub async fn create_space(
         &self,
         admin: &Admin,
