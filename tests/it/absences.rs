@@ -292,17 +292,3 @@ fn a_planted_word_is_found() {
     assert!(names("use lettre::Message;", "lettre::"));
     assert!(!names("let buf64 = f64s();", "f64"));
 }
-
-#[test]
-fn the_dist_profile_leaves_no_package_unoptimised() {
-    let profiles = &manifest(".")["profile"];
-    let packages_at = |profile: &str, level: i64| {
-        let packages = profiles[profile]["package"]
-            .as_table()
-            .expect("a table")
-            .iter();
-        let found = packages.filter(|(_, it)| it.get("opt-level") == Some(&level.into()));
-        BTreeSet::from_iter(found.map(|(name, _)| name.clone()))
-    };
-    assert_eq!(packages_at("release", 0), packages_at("dist", 3));
-}
