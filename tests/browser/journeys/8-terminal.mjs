@@ -1,4 +1,4 @@
-// Without a browser: what docs/guide/members.md shows, run as it stands there.
+// Without a browser: what docs/api/forms.md shows, run as it stands there.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
