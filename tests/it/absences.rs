@@ -33,6 +33,12 @@ type Rule = (Names, Names, Names);
 type Names = &'static [&'static str];
 
 const RULES: &[Rule] = &[
+    // The lint against `unsafe` code yields to an `#[expect]` anywhere.
+    (
+        EVERYWHERE,
+        &["unsafe_code"],
+        &["storage/src/sync_repair.rs"],
+    ),
     // Each library is used in one place.
     (
         &["src", "storage/src"],
