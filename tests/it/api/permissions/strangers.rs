@@ -134,7 +134,7 @@ async fn secret_space(app: &Fixture) -> (Names, Names, String) {
     (names("hidden".to_owned()), names(text(&made["id"])), member)
 }
 
-/// The paths of all `.route("…"` calls in the pages' source.
+/// The paths of all routes in the pages' source.
 fn page_routes() -> BTreeSet<String> {
     let mut routes = BTreeSet::new();
     let mut paths = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("src/pages")];
@@ -142,10 +142,16 @@ fn page_routes() -> BTreeSet<String> {
         if path.is_dir() {
             let entries = fs::read_dir(&path).expect("a folder is read");
             paths.extend(entries.map(|entry| entry.expect("an entry is read").path()));
-        } else if path.extension().is_some_and(|kind| kind == "rs") && !path.ends_with("assets.rs")
+        } else if path.extension().is_some_and(|kind| kind == "rs")
+            && !path.ends_with("assets.rs")
+            && !path.ends_with("route_table.rs")
         {
             let source = fs::read_to_string(&path).expect("a file is read");
-            for call in source.split(".route(").skip(1) {
+            let mut methods = vec![".route("];
+            if source.contains("RouteTable") {
+                methods.extend([".get(", ".post(", ".put("]);
+            }
+            for call in methods.iter().flat_map(|it| source.split(it).skip(1)) {
                 let first = call.split(',').next().unwrap_or_default().trim();
                 routes.insert(
                     match first {
