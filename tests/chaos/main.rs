@@ -15,7 +15,7 @@
 //! does not recover in time, if an answer is none of the documented ones, if too little was served in time or some kind of
 //! operation hardly ever succeeded, or if a chosen fault never came. It leaves the history, the logs of the nodes and a report.
 //!
-//! Without arguments, as `cargo test` runs it, it takes some twenty seconds with faults that need nothing special.
+//! As `cargo test -- --include-ignored` runs it, it takes some twenty seconds with faults that need nothing special.
 
 #![expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
 #![expect(
@@ -124,6 +124,10 @@ impl Options {
 fn main() -> ExitCode {
     let options = Options::parse();
     if options.harness.means_others("chaos") {
+        return ExitCode::SUCCESS;
+    }
+    if !options.harness.wants_long_tests() {
+        println!("chaos: ignored, long; scripts/verify runs it");
         return ExitCode::SUCCESS;
     }
     let outcome = match &options.check {

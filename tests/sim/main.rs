@@ -22,7 +22,7 @@
 //! any length. So the simulation does not cover the HTTP transport between peers, the server for clients, or sled; the
 //! chaos tests and the power-cut tests do.
 //!
-//! `cargo test --test sim` runs a quick set; `scripts/simulate --help` tells the rest.
+//! `cargo test --test sim` runs one tour, and with `-- --include-ignored` the quick set of CI; `scripts/simulate --help` tells the rest.
 
 mod applied;
 mod audit;
@@ -163,7 +163,14 @@ fn run_chosen(arguments: &Arguments) -> Result<bool, String> {
         return Ok(runs::seeds(&options, seed..seed + 1, None));
     }
     match (arguments.seeds, arguments.minutes) {
-        (None, None) => Ok(runs::quick(&options)),
+        (None, None) if arguments.harness.wants_long_tests() => Ok(runs::quick(&options)),
+        (None, None) => {
+            let tour = runs::Options {
+                tour: true,
+                ..options
+            };
+            Ok(runs::seeds(&tour, 1..2, None))
+        }
         (count, minutes) => {
             let count = count.unwrap_or(u64::MAX - arguments.from);
             Ok(runs::seeds(

@@ -200,7 +200,7 @@ pub(crate) fn seeds(options: &Options, seeds: Range<u64>, minutes: Option<u64>) 
     summary.finish(began, count > 1, &missing)
 }
 
-/// The run of `cargo test`: some seeds, one of them twice, a tour, and some planted bugs. Every kind of command must be applied.
+/// The run of CI: some seeds, one of them twice, a tour, and some planted bugs. Every kind of command must be applied.
 pub(crate) fn quick(options: &Options) -> bool {
     let began = Instant::now();
     let mut summary = Summary::default();

@@ -211,6 +211,7 @@ fn a_node_starts_with_mounted_secrets_and_passes_the_check_while_it_runs() {
 }
 
 #[test]
+#[ignore = "long; scripts/verify runs it"]
 fn a_broken_configuration_never_sends_the_token_by_plain_http() {
     let machine = initialized();
     let server = TcpListener::bind(&machine.http).expect("a free port");

@@ -211,6 +211,7 @@ async fn a_node_that_is_told_to_stop_as_soon_as_it_is_up_ends_well() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_node_alone_does_not_serve_and_says_so() {
     let mut cluster = Cluster::start("").await;
     cluster.space("house", 1).await;

@@ -41,6 +41,7 @@ async fn cause_of(cluster: &Cluster, id: u64, kind: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_node_that_differs_from_a_restored_majority_stops_serving() {
     let mut cluster = Cluster::start("").await;
     cluster.space("house", 5).await;
@@ -76,6 +77,7 @@ async fn a_node_that_differs_from_a_restored_majority_stops_serving() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn of_clusters_that_were_restored_side_by_side_one_takes_writes() {
     let mut cluster = Cluster::start("").await;
     let file = cluster.folder().join("mesto.backup");

@@ -41,6 +41,7 @@ async fn all_nodes_are_killed_at_once_and_have_everything_again() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
     let mut cluster = Cluster::start("snapshot_every_entries = 100\nkeep_log_entries = 20").await;
     cluster.space("house", 30).await;
@@ -118,6 +119,7 @@ async fn a_node_that_was_down_catches_up_by_log_and_by_snapshot() {
 
 /// A crowd uses up the files that may be open, and without one neither a snapshot nor the next piece of the log can be begun.
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_crowd_of_connections_leaves_a_node_its_files() {
     let mut cluster = Cluster::start("snapshot_every_entries = 100\nkeep_log_entries = 20").await;
     cluster.space("house", 30).await;
@@ -162,6 +164,7 @@ async fn a_crowd_of_connections_leaves_a_node_its_files() {
 
 /// As docs/operating/nodes.md has it.
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_dead_machine_is_replaced_by_a_new_one() {
     let mut cluster = Cluster::start("").await;
     cluster.space("house", 2).await;

@@ -39,6 +39,7 @@ fn part(view: &Value, name: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_backup_that_is_taken_under_load_becomes_a_new_cluster() {
     let mut cluster = Cluster::start(
         "snapshot_every_entries = 200\nkeep_log_entries = 20\n[mail]\ntransport = \"off\"",
@@ -160,6 +161,7 @@ async fn a_backup_that_is_damaged_or_cut_off_is_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn the_survivor_of_a_lost_majority_is_restored_into_a_cluster_that_grows_again() {
     // Digests are compared over some seconds, in which nothing may be written; how far the mail has come would be.
     let mut cluster = Cluster::start("[mail]\ntransport = \"off\"").await;

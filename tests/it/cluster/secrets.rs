@@ -15,6 +15,7 @@ fn three_machines() -> [Machine; 3] {
 }
 
 #[test]
+#[ignore = "long; scripts/verify runs it"]
 fn both_secrets_are_rotated_under_load_and_the_old_ones_end() {
     let mut machines = three_machines();
     let old = FILES.map(|name| machines[0].read(name));

@@ -67,6 +67,7 @@ async fn promoted(cluster: &Cluster) -> Vec<String> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn two_hundred_wait_for_one_desk_that_is_given_up_fifty_times_while_leaders_die() {
     let mut cluster = Cluster::start("").await;
     cluster.space("house", 1).await;

@@ -42,4 +42,9 @@ impl Harness {
         let is_named = self.filters.iter().any(|it| name.contains(it.as_str()));
         self.list || self.ignored || !(self.filters.is_empty() || is_named)
     }
+
+    /// Whether to run what a plain `cargo test` leaves out for its length.
+    pub fn wants_long_tests(&self) -> bool {
+        self.include_ignored || self.by_hand
+    }
 }

@@ -10,6 +10,7 @@ const DESKS: usize = 20;
 const ROWS: usize = 8_000;
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn an_import_outlives_its_leader_and_books_each_row_once() {
     let mut cluster = Cluster::start("").await;
     cluster.space("house", DESKS).await;

@@ -137,6 +137,7 @@ async fn base_that_is_ahead_of_the_log_is_no_gap() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn an_encrypted_archive_shows_nothing_and_opens_only_with_its_key() {
     let (key, next_key) = (Identity::generate(), Identity::generate());
     let (recipient, next_recipient) = (key.to_public().to_string(), next_key.to_public());

@@ -28,6 +28,7 @@ fn cut_last_byte(file: &Path) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_deleted_segment_raises_the_alarm_and_is_shipped_again_beside_a_new_base() {
     let mut cluster = Cluster::start(&format!("{STEADY}{TO_DIRECTORY}")).await;
     let people = fill(&cluster).await;
@@ -53,6 +54,7 @@ async fn a_deleted_segment_raises_the_alarm_and_is_shipped_again_beside_a_new_ba
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn every_kind_of_loss_in_an_encrypted_archive_heals_also_if_the_node_was_stopped() {
     let key = Identity::generate();
     let settings = format!("{TO_DIRECTORY}recipient = \"{}\"\n", key.to_public());
@@ -101,6 +103,7 @@ async fn every_kind_of_loss_in_an_encrypted_archive_heals_also_if_the_node_was_s
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_loss_that_the_log_cannot_make_up_for_gets_a_new_base() {
     let compacting = "snapshot_every_entries = 100\nkeep_log_entries = 5\n";
     let mut cluster = Cluster::prepare(1, &format!("{compacting}{TO_DIRECTORY}"))

@@ -9,6 +9,7 @@ use super::{TO_DIRECTORY, files, text};
 use crate::cluster::processes::{Cluster, OPERATOR};
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_bulk_cancellation_is_undone_and_the_two_histories_stay_apart() {
     let settings = format!("{TO_DIRECTORY}full_every_s = 2\n");
     let mut cluster = Cluster::prepare(1, &settings).begin().await;

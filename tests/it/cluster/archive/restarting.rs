@@ -6,6 +6,7 @@ use super::{files, text};
 use crate::cluster::processes::Cluster;
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_new_place_gets_a_new_archive_and_turning_backup_off_ends_its_alarm() {
     let cluster = Cluster::start("").await;
     let id = cluster.own_archive().await;

@@ -25,6 +25,7 @@ impl Cluster {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_leader_that_never_saw_the_share_writes_nothing_and_keeps_its_alarm() {
     let mut cluster = Cluster::start(&format!("{STEADY}{TO_DIRECTORY}")).await;
     cluster.shipped().await;
@@ -60,6 +61,7 @@ async fn a_leader_that_never_saw_the_share_writes_nothing_and_keeps_its_alarm() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_voter_learns_of_the_marker_from_the_others_and_remembers_it() {
     let mut cluster = Cluster::start(&format!("{STEADY}{TO_DIRECTORY}")).await;
     cluster.make_leader(1).await;
@@ -86,6 +88,7 @@ async fn a_voter_learns_of_the_marker_from_the_others_and_remembers_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_leader_with_another_recipient_ships_nothing_until_the_voters_agree() {
     let (key, other_key) = (Identity::generate(), Identity::generate());
     let [recipient, other] = [&key, &other_key].map(|key| key.to_public().to_string());

@@ -35,6 +35,7 @@ async fn book_on(cluster: &Cluster, person: &Person, first: &Cell, log: &Mutex<V
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn all_disks_destroyed_under_load_lose_at_most_five_seconds_across_a_change_of_leader() {
     let mut cluster = Cluster::start(TO_DIRECTORY).await;
     cluster.space("house", 3).await;
@@ -103,6 +104,7 @@ async fn all_disks_destroyed_under_load_lose_at_most_five_seconds_across_a_chang
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn an_archive_that_is_away_raises_the_alarm_and_misses_nothing_when_it_is_back() {
     let compacting = "snapshot_every_entries = 100\nkeep_log_entries = 5\n";
     let mut cluster = Cluster::start(&format!("{compacting}{TO_DIRECTORY}")).await;
@@ -184,6 +186,7 @@ async fn a_node_that_stops_ships_the_rest_and_old_chains_are_pruned() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_directory_that_was_put_back_from_a_copy_does_not_mix_its_history_into_the_archive() {
     let mut cluster = Cluster::prepare(1, TO_DIRECTORY).begin().await;
     cluster.space("house", 1).await;

@@ -20,6 +20,7 @@ fn restore_and_serve(machine: &mut Machine, backup: &str) {
 }
 
 #[test]
+#[ignore = "long; scripts/verify runs it"]
 fn a_restore_on_each_machine_leaves_one_cluster_and_the_others_rejoin_it() {
     let mut machines = three_machines();
     let file = backup(&machines[0]);
@@ -73,6 +74,7 @@ fn the_backup_of_a_restored_single_node_knows_the_addresses_of_the_old_members()
 }
 
 #[test]
+#[ignore = "long; scripts/verify runs it"]
 fn old_nodes_give_way_to_a_new_machine_that_was_restored_at_one_of_their_addresses() {
     let mut machines = three_machines();
     let file = backup(&machines[0]);
@@ -103,6 +105,7 @@ fn old_nodes_give_way_to_a_new_machine_that_was_restored_at_one_of_their_address
 }
 
 #[test]
+#[ignore = "long; scripts/verify runs it"]
 fn a_paused_majority_goes_on_and_the_node_that_was_restored_meanwhile_stops() {
     let [mut first, others @ ..] = three_machines();
     let file = backup(&first);

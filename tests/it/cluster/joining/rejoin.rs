@@ -63,6 +63,7 @@ fn flip_a_byte_of_a_table(data: &Path) {
 }
 
 #[test]
+#[ignore = "long; scripts/verify runs it"]
 fn a_rejoin_needs_a_stopped_node_and_a_majority_and_can_be_repeated() {
     let [first, mut second, mut third] = three_machines();
     first.run("demo", 0);
@@ -144,6 +145,7 @@ async fn a_node_of_a_file_that_lists_all_rejoins_and_starts_under_its_old_number
 }
 
 #[test]
+#[ignore = "long; scripts/verify runs it"]
 fn a_store_that_is_damaged_at_the_start_is_repaired_once_the_others_have_a_majority_and_only_once()
 {
     let [first, mut second, mut third] = three_machines();
@@ -175,6 +177,7 @@ fn a_store_that_is_damaged_at_the_start_is_repaired_once_the_others_have_a_major
 }
 
 #[test]
+#[ignore = "long; scripts/verify runs it"]
 fn a_follower_that_is_damaged_under_load_votes_again_and_no_request_fails() {
     let [first, _second, mut third] = three_machines();
     first.run("cluster transfer-leader --to 1", 0);

@@ -139,6 +139,7 @@ async fn every_member_stores_a_new_key_and_gets_a_missing_one_from_the_others() 
 }
 
 #[tokio::test]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_lost_key_is_reported_and_a_restore_without_it_must_be_asked_for() {
     let mut old = first_machine();
     user_with_totp(&old).await;

@@ -65,6 +65,7 @@ async fn mail_and_backup_return_with_a_restore() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn a_drill_reaches_nobody_with_or_without_the_flag() {
     let server = MockServer::start().await;
     let (old, anna, archive) = production(&server).await;
