@@ -53,7 +53,8 @@ impl Operation {
 
     /// Adds the handler to a router.
     pub(crate) fn route(&self, router: Router<Arc<App>>) -> Router<Arc<App>> {
-        let filters = (self.methods)().into_iter().map(filter_of);
+        let methods = (self.methods)();
+        let filters = methods.iter().map(filter_of);
         let filter = filters.reduce(MethodFilter::or).expect("it has a method");
         router.route(&(self.path)(), axum::routing::on(filter, self.handler))
     }
@@ -72,7 +73,7 @@ impl Operation {
     }
 }
 
-fn filter_of(method: HttpMethod) -> MethodFilter {
+fn filter_of(method: &HttpMethod) -> MethodFilter {
     match method {
         HttpMethod::Get => MethodFilter::GET,
         HttpMethod::Post => MethodFilter::POST,
