@@ -4,6 +4,8 @@
 //! would do that has the bug. The others change one answer of a history that was fine. Each run ends with these: a checker
 //! that lets one pass fails the run.
 
+use std::collections::BTreeSet;
+
 use clap::ValueEnum;
 
 use crate::checker::history::{Action, Answer, BookingView, History, Id, Outcome, Record, Refusal};
@@ -97,7 +99,28 @@ fn double(history: &History) -> Option<History> {
     Some(history)
 }
 
+/// The slots of bookings that were acknowledged, and that nobody tried to cancel or move. Any other slot may be free at the end, because
+/// a request without a response can take effect at any time.
+fn surely_taken(history: &History) -> BTreeSet<(Id, u64)> {
+    let (mut made, mut touched) = (Vec::new(), BTreeSet::new());
+    for record in &history.records {
+        let outcome = record.answer.as_ref().map(|answer| &answer.outcome);
+        match (&record.action, outcome) {
+            (Action::Create { .. }, Some(Outcome::Booking(view))) => made.push(view),
+            (Action::Cancel { booking, .. } | Action::Move { booking, .. }, _) => {
+                touched.insert(booking);
+            }
+            _ => {}
+        }
+    }
+    made.into_iter()
+        .filter(|view| !touched.contains(&view.booking))
+        .flat_map(|view| view.slots.iter().map(|slot| (view.desk.clone(), *slot)))
+        .collect()
+}
+
 fn free(history: &History) -> Option<History> {
+    let surely_taken = surely_taken(history);
     let mut history = history.clone();
     let sure = |record: &Record| matches!(record.action, Action::Availability { local: false, .. });
     let last = history
@@ -114,7 +137,9 @@ fn free(history: &History) -> Option<History> {
     let Some(Outcome::Free(free)) = last.answer.as_mut().map(|answer| &mut answer.outcome) else {
         return None;
     };
-    let taken = cells.into_iter().find(|cell| !free.contains(cell))?;
+    let taken = cells
+        .into_iter()
+        .find(|cell| surely_taken.contains(cell) && !free.contains(cell))?;
     free.push(taken);
     Some(history)
 }
