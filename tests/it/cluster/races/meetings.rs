@@ -68,6 +68,8 @@ fn emailed_tokens(cluster: &Cluster) -> BTreeSet<String> {
     };
     folders
         .flat_map(|it| folders::files(&it))
+        // A draft is renamed when it is complete, and may be missed by the next look.
+        .filter(|file| file.extension().is_some_and(|it| it == "eml"))
         .filter_map(token)
         .collect()
 }
