@@ -147,7 +147,6 @@ impl RecordBuilder {
 
 #[derive(Debug)]
 pub(super) struct Record<'a> {
-    pub(super) synced_to: u32,
     /// Where the next record begins.
     pub(super) end: u32,
     body_at: u32,
@@ -161,21 +160,18 @@ impl<'a> Record<'a> {
         let bytes = segment.get(start..)?;
         let sum = u32::from_le_bytes(*bytes.first_chunk()?);
         let length = u32::from_le_bytes(*bytes.get(4..)?.first_chunk()?);
-        let synced_to = u32::from_le_bytes(*bytes.get(8..)?.first_chunk()?);
         let length = usize::try_from(length).ok()?;
         let total = RECORD_HEADER_BYTES.checked_add(length)?;
-        if length == 0 || checksum(sequence, at, bytes.get(4..total)?) != sum {
-            return None;
-        }
+        let checked = bytes.get(4..total).filter(|_| length > 0)?;
         let end = start.checked_add(total)?.next_multiple_of(ALIGNMENT);
         let record = Record {
-            synced_to,
             end: u32::try_from(end).ok()?,
             body_at: u32::try_from(start + RECORD_HEADER_BYTES).ok()?,
             body: &bytes[RECORD_HEADER_BYTES..total],
         };
-        // A sound checksum over a body that makes no sense is not ours.
-        record.steps().all(|step| step.is_some()).then_some(record)
+        // The body comes first: bytes that are no record may claim any length, and nearly always fail at their first step.
+        let is_valid = record.steps().all(|step| step.is_some());
+        (is_valid && checksum(sequence, at, checked) == sum).then_some(record)
     }
 
     /// Returns the record's operations in order. Yields `None` at the point where the record is malformed.
@@ -228,15 +224,25 @@ fn step(body: &[u8], at: usize, body_at: u32) -> Option<(Step<'_>, usize)> {
 
 /// The first place after `from` that holds a valid record which proves that `from` was synced:
 /// the record was written when more than `from` was.
+///
+/// A file that is used again has megabytes of old records after `from`. Each of them is checksummed once at most, and the places
+/// within them are passed over by their would-be header.
 pub(super) fn proof_of_damage(segment: &[u8], sequence: u64, from: u32) -> Option<u32> {
     let first = from.checked_add(1)?.next_multiple_of(8);
-    let last = u32::try_from(segment.len()).unwrap_or(u32::MAX);
-    (first..last).step_by(ALIGNMENT).find(|at| {
-        Record::read(segment, sequence, *at).is_some_and(|record| record.synced_to > from)
-    })
+    let words = segment.as_chunks::<ALIGNMENT>().0.iter();
+    // `synced_to` begins the second word of a record, and is never beyond the record's own offset.
+    let second_words = words.skip(first as usize / ALIGNMENT + 1);
+    let mut places = (first..u32::MAX).step_by(ALIGNMENT).zip(second_words);
+    let found = places.find(|(at, [a, b, c, d, ..])| {
+        let synced_to = u32::from_le_bytes([*a, *b, *c, *d]);
+        from < synced_to && synced_to <= *at && Record::read(segment, sequence, *at).is_some()
+    });
+    found.map(|(at, _)| at)
 }
 
 fn checksum(sequence: u64, at: u32, bytes: &[u8]) -> u32 {
+    #[cfg(test)]
+    tests::CHECKSUMMED_BYTES.set(tests::CHECKSUMMED_BYTES.get() + bytes.len());
     let sum = crc32c::crc32c(&sequence.to_le_bytes());
     let sum = crc32c::crc32c_append(sum, &at.to_le_bytes());
     crc32c::crc32c_append(sum, bytes)
@@ -244,7 +250,47 @@ fn checksum(sequence: u64, at: u32, bytes: &[u8]) -> u32 {
 
 #[cfg(test)]
 mod tests {
+    use std::cell::Cell;
+
     use super::*;
+
+    thread_local! {
+        pub(super) static CHECKSUMMED_BYTES: Cell<usize> = const { Cell::new(0) };
+    }
+
+    /// A segment of records whose values are full of numbers that could be lengths and offsets. Each was synced by itself.
+    fn busy_segment(sequence: u64) -> (Vec<u8>, Vec<u32>) {
+        let (mut bytes, mut places) = (vec![0; HEADER_BYTES as usize], Vec::new());
+        for number in 0..300_u32 {
+            let at = u32::try_from(bytes.len()).expect("it is short");
+            let value = (0..number % 70).flat_map(|it| (it * 331 + number).to_le_bytes());
+            let mut record = RecordBuilder::new();
+            let key = u64::from(number).to_be_bytes();
+            record.write(Tree::Log, &key, Some(&Vec::from_iter(value)));
+            record.finish(&mut bytes, sequence, at, at);
+            places.push(at);
+        }
+        (bytes, places)
+    }
+
+    #[test]
+    fn the_tail_of_a_reused_file_is_checksummed_once_at_most() {
+        let (stale, _) = busy_segment(3);
+        CHECKSUMMED_BYTES.set(0);
+        assert_eq!(proof_of_damage(&stale, 7, HEADER_BYTES), None);
+        let checksummed = CHECKSUMMED_BYTES.get();
+        assert!((1..stale.len()).contains(&checksummed), "{checksummed}");
+    }
+
+    #[test]
+    fn damage_to_any_record_but_the_last_is_proven_by_the_next() {
+        let (whole, places) = busy_segment(7);
+        for pair in places.windows(2) {
+            let mut bytes = whole.clone();
+            bytes[pair[0] as usize..pair[1] as usize].fill(0xab);
+            assert_eq!(proof_of_damage(&bytes, 7, pair[0]), Some(pair[1]));
+        }
+    }
 
     fn sample() -> Vec<u8> {
         let mut bytes = Header {
@@ -293,7 +339,6 @@ mod tests {
         );
         assert_eq!(&bytes[55..62], b"a value");
         let second = Record::read(&bytes, 7, first.end).expect("a second record");
-        assert_eq!(second.synced_to, first.end);
         assert_eq!(second.steps().collect::<Vec<_>>(), [Some(Step::Trim(5))]);
         assert!(
             Record::read(&bytes, 7, second.end).is_none(),
@@ -334,10 +379,6 @@ mod tests {
     fn a_later_record_proves_that_an_earlier_place_was_synced() {
         let mut bytes = sample();
         assert_eq!(proof_of_damage(&bytes, 7, HEADER_BYTES), Some(80));
-        assert_eq!(
-            Record::read(&bytes, 7, 80).map(|record| record.synced_to),
-            Some(80)
-        );
         // The last record proves nothing of itself.
         assert_eq!(proof_of_damage(&bytes, 7, 80), None);
         bytes.truncate(80);
