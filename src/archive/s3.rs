@@ -30,6 +30,8 @@ const RETRY_TIMEOUT: Duration = Duration::from_secs(5);
 #[derive(Clone)]
 pub(super) struct Bucket {
     client: AmazonS3,
+    /// The same, but it removes one object with each request, for servers that refuse bulk deletes.
+    one_by_one: AmazonS3,
     prefix: String,
     location: Location,
 }
@@ -77,6 +79,7 @@ impl Bucket {
             builder = builder.with_endpoint(endpoint);
         }
         Ok(Self {
+            one_by_one: builder.clone().with_disable_bulk_delete(true).build()?,
             client: builder.build()?,
             prefix: prefix.to_owned(),
             location: Location::S3 {
@@ -187,11 +190,12 @@ impl Store for Bucket {
     fn remove(&self, names: &[&str]) -> anyhow::Result<()> {
         let paths = names.iter().map(|name| self.path(name));
         let paths: Vec<Path> = paths.collect::<anyhow::Result<_>>()?;
-        let removing = self
-            .client
-            .delete_stream(stream::iter(paths).map(Ok).boxed());
-        let request = removing.try_collect::<Vec<Path>>();
-        self.call("remove files from", request).map(drop)
+        let remove_with = |client: &AmazonS3| {
+            let removing = client.delete_stream(stream::iter(paths.clone()).map(Ok).boxed());
+            self.call("remove files from", removing.try_collect::<Vec<Path>>())
+        };
+        let removed = remove_with(&self.client).or_else(|_| remove_with(&self.one_by_one));
+        removed.map(drop)
     }
 }
 

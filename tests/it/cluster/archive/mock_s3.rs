@@ -65,6 +65,12 @@ impl Bucket {
                 self.objects.insert(name.to_owned(), body);
                 [("etag", "\"1\"")].into_response()
             }
+            // Bulk deletes are refused, as by some real servers.
+            "DELETE" => {
+                self.objects
+                    .remove(uri.path().trim_start_matches("/bucket/"));
+                StatusCode::NO_CONTENT.into_response()
+            }
             _ => refuse(StatusCode::NOT_IMPLEMENTED, "NotImplemented"),
         }
     }

@@ -145,3 +145,22 @@ async fn checksums_are_sent_unless_turned_off_and_renewed_credentials_need_no_re
     cluster.ready().await;
     cluster.shipped().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_bucket_without_bulk_deletes_is_pruned_one_by_one() {
+    let (mut cluster, bucket) = start(1, Bucket::default()).await;
+    cluster.shipped().await;
+    cluster.terminate(1);
+    let base = bucket.lock().names(".base").remove(0);
+    let (folder, _) = base.rsplit_once('/').expect("a folder");
+    let old = (1..60).map(|day| format!("{folder}/{:020}-1-{}.base", 0, day * 86_400_000_u64));
+    let old = Vec::from_iter(old);
+    bucket
+        .lock()
+        .objects
+        .extend(old.iter().map(|name| (name.clone(), "old".into())));
+    cluster.spawn_for_s3(1);
+    let is_pruned = || async { !bucket.lock().objects.contains_key(&old[0]) };
+    cluster.until("the oldest base is removed", is_pruned).await;
+    assert!(bucket.lock().objects.contains_key(&base));
+}
