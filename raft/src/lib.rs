@@ -65,6 +65,7 @@ pub use node::{
     ProposeError, ReadError, SNAPSHOT_TIMEOUT, StartError, Status, Tuning, Vitals,
 };
 pub use peer::announcement::serving_cluster;
+pub use peer::dns;
 pub use peer::join::{JoinError, JoinToken, Newcomer, Rejoin, Welcome};
 pub use peer::listener::serve_peers;
 pub use peer::messages::ControlError;

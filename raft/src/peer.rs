@@ -2,6 +2,7 @@
 
 pub(crate) mod announcement;
 pub(crate) mod client;
+pub mod dns;
 pub(crate) mod join;
 pub(crate) mod listener;
 pub(crate) mod messages;

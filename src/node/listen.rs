@@ -4,7 +4,8 @@ use std::io;
 use std::net::SocketAddr;
 
 use anyhow::Context as _;
-use tokio::net::{TcpListener, TcpSocket, lookup_host};
+use mesto_raft::dns;
+use tokio::net::{TcpListener, TcpSocket};
 
 use crate::config::Address;
 
@@ -15,7 +16,7 @@ const BACKLOG: u32 = 4_096;
 
 /// Listens on the first address of that name on which it can.
 pub(super) async fn listen(address: &Address) -> anyhow::Result<TcpListener> {
-    let found = lookup_host((address.host(), address.port())).await;
+    let found = dns::resolve(&address.to_string()).await;
     let bound = found.and_then(|found| {
         let mut bound = Err(io::ErrorKind::AddrNotAvailable.into());
         for next in found {

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::{fs, io};
 
+use mesto_raft::dns;
 use parking_lot::{Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 
@@ -22,6 +23,8 @@ pub(super) struct Notes {
     /// The counters of [`Alerts`](mesto_service::doctor::alerts::Alerts).
     pub(super) alerts: BTreeMap<String, u32>,
     pub(super) ancestor: AncestorSigns,
+    /// The last good addresses of the peers' names, for a start while the resolver is down.
+    pub(super) addresses: dns::Known,
 }
 
 pub(super) struct NotesFile {
@@ -35,6 +38,7 @@ impl NotesFile {
         let path = data_dir.join(FILE);
         let bytes = fs::read(&path).unwrap_or_default();
         let notes: Notes = serde_json::from_slice(&bytes).unwrap_or_default();
+        dns::remember(&notes.addresses);
         Arc::new(Self {
             path,
             saved: Mutex::new(notes.clone()),
@@ -49,6 +53,7 @@ impl NotesFile {
     /// Writes the file if the notes have changed.
     pub(super) fn save(&self) {
         let mut saved = self.saved.lock();
+        self.lock().addresses = dns::known();
         let notes = self.lock().clone();
         if *saved == notes {
             return;

@@ -149,7 +149,10 @@ impl Peers {
             TransportError::Lost(_) => CallError::Lost(error),
         })?;
         let answer = sealed.open_answer(&key, &frame);
-        let answer = answer.map_err(|_| lost(to.address))?;
+        let answer = answer.map_err(|_| lost(&to.address))?;
+        if let Err(Refusal::Node | Refusal::Storage | Refusal::Cluster) = answer {
+            self.transport.disconnect(&to.address);
+        }
         if matches!(answer, Err(Refusal::Removed)) && self.removed_at.set(Instant::now()).is_ok() {
             tracing::warn!(
                 node = self.identity.node,

@@ -389,6 +389,8 @@ mod tests {
         let both = tokio::join!(ask(&transport, &server, "a"), ask(&transport, &server, "b"));
         assert_eq!(both, (Ok("a".into()), Ok("b".into())));
         assert_eq!(transport.idle_connections(), 2);
+        transport.disconnect(&server.address);
+        assert_eq!(transport.idle_connections(), 0);
         server.stop().await;
     }
 

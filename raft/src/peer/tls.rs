@@ -23,10 +23,11 @@ use rustls::{
     PeerIncompatible, RootCertStore, ServerConfig, SignatureScheme, WantsVerifier,
 };
 use thiserror::Error;
-use tokio::net::{TcpStream, lookup_host};
+use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
 
+use crate::peer::dns;
 use crate::peer::wire::ClusterKey;
 
 /// The first byte of every TLS connection, with which no HTTP request begins.
@@ -270,18 +271,10 @@ pub(crate) async fn connect(
 }
 
 pub(crate) async fn connect_tcp(address: &str) -> io::Result<TcpStream> {
-    let tcp = async {
-        // All addresses of a name at once: one that is silent must not use up the time.
-        let attempts = lookup_host(address)
-            .await?
-            .map(|to| Box::pin(TcpStream::connect(to)));
-        let attempts: Vec<_> = attempts.collect();
-        if attempts.is_empty() {
-            return Err(io::Error::from(io::ErrorKind::AddrNotAvailable));
-        }
-        Ok(futures_util::future::select_ok(attempts).await?.0)
-    };
-    let stream = tokio::time::timeout(TCP_TIMEOUT, tcp).await??;
+    // All addresses of a name at once: one that is silent must not use up the time.
+    let attempts = dns::resolve(address).await?.into_iter();
+    let tcp = futures_util::future::select_ok(attempts.map(|to| Box::pin(TcpStream::connect(to))));
+    let (stream, _) = tokio::time::timeout(TCP_TIMEOUT, tcp).await??;
     stream.set_nodelay(true)?;
     Ok(stream)
 }

@@ -26,9 +26,9 @@ use tokio::sync::{oneshot, watch};
 use tokio::time::Instant;
 
 use crate::format::TLS_FORMAT;
-use crate::peer::announcement;
 use crate::peer::tls::{self, Authority, SetupError, TCP_TIMEOUT, Tls};
 use crate::peer::wire::{Challenge, ClusterKey};
+use crate::peer::{announcement, dns};
 
 /// The most that one frame may take, in bytes.
 pub const MAX_FRAME_BYTES: usize = 8 << 20;
@@ -91,6 +91,11 @@ pub trait Transport: Send + Sync + 'static {
         frame: Bytes,
         timeout: Duration,
     ) -> BoxFuture<'a, Result<Bytes, TransportError>>;
+
+    /// Closes the idle connections to `address`, because another node has answered on one. Its name may have moved.
+    fn disconnect(&self, address: &str) {
+        let _ = address;
+    }
 
     /// Tells the format of this node's disk: at start, and at each raise before any frame of that format is sent.
     fn set_format(&self, format: u32) {
@@ -237,6 +242,7 @@ impl HttpTransport {
             // Its only use of HTTPS is to ask another cluster's `/readyz`, which is sent no secret.
             .tls_danger_accept_invalid_certs(true)
             .tcp_nodelay(true)
+            .dns_resolver(Arc::new(dns::Resolver))
             .connect_timeout(TCP_TIMEOUT)
             .pool_max_idle_per_host(0)
             .redirect(reqwest::redirect::Policy::none());
@@ -401,6 +407,14 @@ impl Transport for HttpTransport {
             self.keep(lane, address, connection);
             Ok(answer)
         })
+    }
+
+    fn disconnect(&self, address: &str) {
+        for lane in self.lanes.iter() {
+            if let Some(pool) = lane.lock().get_mut(address) {
+                pool.idle.clear();
+            }
+        }
     }
 
     fn set_format(&self, format: u32) {

@@ -1,0 +1,235 @@
+//! The DNS cache for peers' names, so that consensus never waits for a resolver.
+//!
+//! A name keeps its last good addresses, however long the resolver is slow or down. Each use of it may begin a new lookup, which
+//! runs beside the caller and serves the next one. Only a name without any address is waited for.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::net::{SocketAddr, ToSocketAddrs as _};
+use std::sync::LazyLock;
+use std::thread;
+use std::time::Duration;
+
+use parking_lot::Mutex;
+use tokio::sync::watch;
+use tokio::time::{Instant, timeout_at};
+
+/// The least time from one lookup of a known name to the next.
+const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
+/// How long the first lookup may take before addresses from an earlier process are used. The name may have moved since.
+const FIRST_LOOKUP_TIME: Duration = Duration::from_secs(1);
+
+/// The addresses of each host name, with port 0.
+pub type Known = BTreeMap<String, Vec<SocketAddr>>;
+
+static CACHE: LazyLock<Cache> =
+    LazyLock::new(|| Cache::new(|host| Ok((host, 0).to_socket_addrs()?.collect())));
+
+/// The socket addresses of `host:port`; at least one.
+pub async fn resolve(address: &str) -> io::Result<Vec<SocketAddr>> {
+    if let Ok(numeric) = address.parse() {
+        return Ok(vec![numeric]);
+    }
+    let (host, port) = split(address).ok_or(io::ErrorKind::InvalidInput)?;
+    let mut found = CACHE.resolve(host).await?;
+    found.iter_mut().for_each(|it| it.set_port(port));
+    Ok(found)
+}
+
+/// Whether the last lookup of this `host:port` has failed. Its addresses may then belong to another machine.
+pub(crate) fn has_failed(address: &str) -> bool {
+    let names = CACHE.names.lock();
+    let name = split(address).and_then(|(host, _)| names.get(host));
+    name.is_some_and(|name| name.borrow().error.is_some())
+}
+
+/// The last good addresses of the names that this process has used, for [`remember`] after a restart.
+pub fn known() -> Known {
+    let names = CACHE.names.lock();
+    let used = names
+        .iter()
+        .filter(|(_, it)| it.borrow().began_at.is_some());
+    used.map(|(host, name)| (host.clone(), name.borrow().addresses.clone()))
+        .collect()
+}
+
+/// Gives names the addresses that an earlier process knew.
+pub fn remember(known: &Known) {
+    for (host, addresses) in known {
+        CACHE.remember(host, addresses);
+    }
+}
+
+fn split(address: &str) -> Option<(&str, u16)> {
+    let (host, port) = address.rsplit_once(':')?;
+    Some((host.trim_matches(['[', ']']), port.parse().ok()?))
+}
+
+/// The cache, as reqwest's resolver.
+pub(crate) struct Resolver;
+
+impl reqwest::dns::Resolve for Resolver {
+    fn resolve(&self, name: reqwest::dns::Name) -> reqwest::dns::Resolving {
+        Box::pin(async move {
+            let found = CACHE.resolve(name.as_str()).await?;
+            Ok(Box::new(found.into_iter()) as reqwest::dns::Addrs)
+        })
+    }
+}
+
+type Lookup = fn(&str) -> io::Result<Vec<SocketAddr>>;
+
+struct Cache {
+    lookup: Lookup,
+    names: Mutex<BTreeMap<String, watch::Sender<Name>>>,
+}
+
+#[derive(Default)]
+struct Name {
+    addresses: Vec<SocketAddr>,
+    /// Why the last lookup failed, if it did.
+    error: Option<String>,
+    /// When the last lookup began.
+    began_at: Option<Instant>,
+    is_pending: bool,
+    /// Whether any lookup has ended in this process.
+    was_looked_up: bool,
+}
+
+impl Name {
+    fn finish(&mut self, result: io::Result<Vec<SocketAddr>>) {
+        (self.is_pending, self.was_looked_up) = (false, true);
+        self.error = match result {
+            Ok(found) if found.is_empty() => Some("the name has no address".to_owned()),
+            Ok(found) => {
+                self.addresses = found;
+                None
+            }
+            Err(error) => Some(error.to_string()),
+        };
+    }
+}
+
+impl Cache {
+    fn new(lookup: Lookup) -> Self {
+        let names = Mutex::default();
+        Self { lookup, names }
+    }
+
+    fn name(&self, host: &str) -> watch::Sender<Name> {
+        let mut names = self.names.lock();
+        names.entry(host.to_owned()).or_default().clone()
+    }
+
+    fn remember(&self, host: &str, addresses: &[SocketAddr]) {
+        self.name(host).send_modify(|name| {
+            if name.addresses.is_empty() {
+                name.addresses = addresses.to_vec();
+            }
+        });
+    }
+
+    /// Begins a lookup if one is due. It has a thread of its own, because it blocks and no runtime should wait for it.
+    fn refresh(&self, host: &str, name: &watch::Sender<Name>) {
+        let is_due = name.send_if_modified(|name| {
+            let is_old = name
+                .began_at
+                .is_none_or(|at| at.elapsed() >= REFRESH_INTERVAL);
+            let is_due = !name.is_pending && (is_old || name.addresses.is_empty());
+            if is_due {
+                (name.is_pending, name.began_at) = (true, Some(Instant::now()));
+            }
+            is_due
+        });
+        if !is_due {
+            return;
+        }
+        let (lookup, host, shared) = (self.lookup, host.to_owned(), name.clone());
+        let spawned = thread::Builder::new()
+            .name("dns".to_owned())
+            .spawn(move || {
+                let result = lookup(&host);
+                shared.send_modify(|name| name.finish(result));
+            });
+        if let Err(error) = spawned {
+            name.send_modify(|name| name.finish(Err(error)));
+        }
+    }
+
+    async fn resolve(&self, host: &str) -> io::Result<Vec<SocketAddr>> {
+        let name = self.name(host);
+        self.refresh(host, &name);
+        let (is_unknown, first_began_at) = {
+            let name = name.borrow();
+            let began_at = name.began_at.filter(|_| !name.was_looked_up);
+            (name.addresses.is_empty(), began_at)
+        };
+        let mut changes = name.subscribe();
+        let ended = async { drop(changes.wait_for(|name| !name.is_pending).await) };
+        if is_unknown {
+            ended.await;
+        } else if let Some(began_at) = first_began_at {
+            let _ = timeout_at(began_at + FIRST_LOOKUP_TIME, ended).await;
+        }
+        let name = name.borrow();
+        if name.addresses.is_empty() {
+            return Err(io::Error::other(name.error.clone().unwrap_or_default()));
+        }
+        Ok(name.addresses.clone())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::mpsc;
+
+    use futures_util::FutureExt as _;
+
+    use super::*;
+
+    type Answer = Option<u8>;
+
+    /// The answers of a resolver, which blocks until there is one.
+    static ANSWERS: Mutex<Option<mpsc::Receiver<Answer>>> = Mutex::new(None);
+
+    fn ip(last: u8) -> Vec<SocketAddr> {
+        vec![([10, 0, 0, last], 0).into()]
+    }
+
+    #[tokio::test]
+    async fn a_known_name_never_waits_and_keeps_its_last_good_address() {
+        let (answer, answers) = mpsc::channel();
+        *ANSWERS.lock() = Some(answers);
+        let cache = Cache::new(|_| {
+            let answer = ANSWERS.lock().as_ref().and_then(|it| it.recv().ok());
+            answer.flatten().map(ip).ok_or(io::Error::other("down"))
+        });
+        let at_once = || cache.resolve("peer").now_or_never()?.ok();
+        let respond = async |with: Answer| {
+            answer.send(with).expect("the resolver listens");
+            let mut changes = cache.name("peer").subscribe();
+            drop(changes.wait_for(|name| !name.is_pending).await);
+        };
+        assert_eq!(at_once(), None);
+        respond(Some(1)).await;
+        for (before, lookup, after) in [(1, None, 1), (1, Some(2), 2)] {
+            cache.name("peer").send_modify(|name| name.began_at = None);
+            assert_eq!(at_once(), Some(ip(before)), "while the resolver hangs");
+            respond(lookup).await;
+            assert_eq!(cache.name("peer").borrow().addresses, ip(after));
+        }
+    }
+
+    #[tokio::test]
+    async fn remembered_addresses_serve_only_if_the_first_lookup_fails() {
+        let cache = Cache::new(|host| match host {
+            "moved" => Ok(ip(2)),
+            _ => Err(io::Error::other("down")),
+        });
+        for (host, expected) in [("moved", 2), ("other", 1)] {
+            cache.remember(host, &ip(1));
+            assert_eq!(cache.resolve(host).await.ok(), Some(ip(expected)));
+        }
+        assert!(cache.resolve("unknown").await.is_err());
+    }
+}
