@@ -44,6 +44,7 @@ pub(super) fn run(args: &CompactArgs) -> anyhow::Result<ExitCode> {
         "{} is not a node's data directory: it has no folder `db`",
         data.display()
     );
+    super::owner::check_store(&data)?;
     let before = HumanBytes(disk_usage(&data));
     let report = mesto_raft::compact(&data, &BookingApp.formats()).map_err(|error| {
         let advice = match &error {

@@ -61,6 +61,8 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
         Ok(node) => node,
         Err(code) => return Ok(code),
     };
+    let folder = config.data_dir(node);
+    super::owner::check_store(&folder)?;
     let (mut id, set_log_level) = (node.id, start_log(&config.log)?);
     if let Some(failure) = self_repair::earlier_failure() {
         let repair = self_repair::repair(&args.config, &config, node, failure);

@@ -3,10 +3,9 @@
 //! `cluster.toml` is written last, so a directory that has one is complete, and a command that was interrupted can be run again.
 //! Its first line says which command wrote it, so that repeating a finished command succeeds and changes nothing.
 
-use std::fs::{self, DirBuilder};
+use std::fs;
 use std::io;
 use std::net::TcpListener;
-use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
@@ -18,6 +17,7 @@ use mesto_booking::format::since;
 use mesto_raft::{App as _, JoinToken, Newcomer, StorageId, Welcome};
 use mesto_storage::{DataDir, DataDirOptions};
 
+use super::command_lock::CommandLock;
 use super::{DEFAULT_TIMEOUT_S, output::print_error, say, tls_flags::TlsFlags};
 use crate::archive::SEEN_FILE;
 use crate::config::{
@@ -107,7 +107,7 @@ impl MachineArgs {
 
     fn say_unchanged(&self) -> ExitCode {
         say(&format!(
-            "{} is set up already, and nothing was changed: start it with `mesto serve`. If its data is damaged or lost, run `mesto rejoin`",
+            "{} is set up already, and nothing was changed: start it with `mesto serve`. If its data is damaged or lost, run `mesto rejoin`, or `mesto restore` if it is the only node",
             self.config_path().display()
         ));
         ExitCode::SUCCESS
@@ -121,6 +121,7 @@ impl MachineArgs {
              it is damaged, wiped or removed, or give another --dir",
             self.config_path().display()
         );
+        super::owner::check_new(&self.dir)?;
         ensure!(self.http != self.peer, "--http and --peer must differ");
         let roles = [
             ("http", &self.http, &self.http_listen),
@@ -141,12 +142,16 @@ impl MachineArgs {
         self.config(1, false, &with_self_repair("")?)
     }
 
-    fn create_dir(&self) -> anyhow::Result<()> {
-        let created = DirBuilder::new()
-            .recursive(true)
-            .mode(0o700)
-            .create(&self.dir);
-        created.with_context(|| format!("cannot create {}", self.dir.display()))
+    /// Creates the folder, and keeps other commands out of it.
+    fn lock_dir(&self) -> anyhow::Result<CommandLock> {
+        let advice = "another `mesto init` or `mesto join` runs";
+        let lock = CommandLock::take(&self.dir, "setup.lock", advice)?;
+        ensure!(
+            !self.config_path().exists(),
+            "another command has just set up {}, and nothing was changed",
+            self.dir.display()
+        );
+        Ok(lock)
     }
 
     fn say_next(&self, id: u64, then: &str) {
@@ -177,7 +182,7 @@ pub(super) fn init(InitArgs { machine: args, tls }: &InitArgs) -> anyhow::Result
     let node = &config.nodes[0];
     DataDir::check_empty(&config.data_dir(node))
         .context("a new cluster needs an empty data directory")?;
-    args.create_dir()?;
+    let _lock = args.lock_dir()?;
     create_secret_file(&config.security.secret_file)?;
     create_secret_file(&config.security.operator_token_file)?;
     create_secret_file(&config.data_key_file())?;
@@ -211,14 +216,22 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
         "the cluster's other machines cannot reach --peer {}: give this machine's address in their network",
         machine.peer
     );
+    // The cluster would record a member at another machine's address.
+    let listen = draft.nodes[0].peer_listen();
+    let bound = TcpListener::bind((listen.host(), listen.port())).map(drop);
+    ensure!(
+        !bound.is_err_and(|error| error.kind() == io::ErrorKind::AddrNotAvailable),
+        "{listen} is not an address of this machine, and nothing was changed: run this on the new machine, or behind a translated \
+         address give --peer-listen"
+    );
 
+    let _lock = machine.lock_dir()?;
     let (data, marker) = (
         draft.data_dir(&draft.nodes[0]),
         draft.nodes[0].join_marker(),
     );
     let is_repeat = marker.exists();
-    // A refused join removes these directories again if they are empty.
-    let new_dirs = [&data, &machine.dir].map(|dir| (!dir.exists()).then_some(dir));
+    let is_new = !data.exists();
     if !is_repeat {
         DataDir::check_empty(&data).context("a node joins with an empty data directory")?;
         for path in [
@@ -238,7 +251,6 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
             "{} is left from `mesto init`: remove it, or give another --dir",
             bootstrap.display()
         );
-        machine.create_dir()?;
         write_private_file(&marker, "")?;
     }
     let disk = DataDir::open(&data, &DataDirOptions::default());
@@ -269,11 +281,9 @@ pub(super) async fn join(args: &JoinArgs) -> anyhow::Result<ExitCode> {
                 && empty_dir(&data)
                     .and_then(|()| fs::remove_file(&marker))
                     .is_ok()
+                && is_new
             {
-                new_dirs
-                    .into_iter()
-                    .flatten()
-                    .for_each(|dir| drop(fs::remove_dir(dir)));
+                drop(fs::remove_dir(&data));
             }
             return Err(error.into());
         }

@@ -9,7 +9,7 @@ use std::fmt;
 use std::fmt::Write as _;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Write as _};
-use std::os::unix::fs::{OpenOptionsExt as _, PermissionsExt as _};
+use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, PermissionsExt as _, fchown};
 use std::path::Path;
 
 use anyhow::Context as _;
@@ -208,6 +208,10 @@ pub fn write_private_file(path: &Path, text: &str) -> anyhow::Result<()> {
         let mut options = OpenOptions::new();
         options.write(true).create_new(true).mode(0o600);
         let mut file = options.open(&partial)?;
+        if let Ok(old) = fs::metadata(&target) {
+            // If root replaces the file, its owner must still be able to read it. Nobody else may give a file away.
+            let _ = fchown(&file, Some(old.uid()), Some(old.gid()));
+        }
         file.write_all(text.as_bytes())?;
         file.sync_all()?;
         fs::rename(&partial, &target)?;

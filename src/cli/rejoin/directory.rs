@@ -2,15 +2,16 @@
 //!
 //! The directory itself stays, because it may be a mount point. Only its entries move.
 
-use std::fs::{self, DirBuilder, File, TryLockError};
+use std::fs::{self, DirBuilder, File};
 use std::io;
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, bail};
+use anyhow::Context as _;
 use mesto_raft::StorageId;
 use mesto_storage::{DataDir, DataDirOptions};
 
+use crate::cli::command_lock::CommandLock;
 use crate::config::UNUSED_STORE_FILE;
 
 /// The file that a node locks while it runs.
@@ -19,13 +20,27 @@ const LOCK_FILE: &str = "lock";
 const NEW_STORE: &str = "rejoining";
 /// The start of the name of a folder with old data.
 const OLD_PREFIX: &str = "old-";
+/// The entries that a node makes in its directory. Anything else there is the operator's, such as a certificate, and stays.
+const NODE_ENTRIES: [&str; 14] = [
+    "db",
+    "snapshots",
+    "mesto.marker",
+    "mesto.unfinished",
+    UNUSED_STORE_FILE,
+    "members.json",
+    "cluster.members",
+    "replacement.json",
+    "notes.json",
+    "backup-branch",
+    "backup-files",
+    "backup-folder",
+    "mail",
+    "verify.aside",
+];
 
 pub(super) struct Directory {
     path: PathBuf,
-    /// The configuration and the secrets, which stay if they are inside.
-    kept: Vec<PathBuf>,
-    _lock: Option<File>,
-    existed: bool,
+    _lock: CommandLock,
 }
 
 /// The folders of old data that rejoins have left beside a data directory, or inside it.
@@ -56,20 +71,10 @@ impl Store {
 }
 
 impl Directory {
-    pub(super) fn open(path: PathBuf, kept: Vec<PathBuf>) -> anyhow::Result<Self> {
-        let lock = File::open(path.join(LOCK_FILE)).ok();
-        if let Some(Err(TryLockError::WouldBlock)) = lock.as_ref().map(File::try_lock) {
-            bail!(
-                "{} is in use, and nothing was changed: stop the node first",
-                path.display()
-            );
-        }
-        Ok(Self {
-            existed: path.exists(),
-            path,
-            kept,
-            _lock: lock,
-        })
+    pub(super) fn open(path: PathBuf) -> anyhow::Result<Self> {
+        let advice = "stop the node first, or wait for the other command";
+        let lock = CommandLock::take(&path, LOCK_FILE, advice)?;
+        Ok(Self { path, _lock: lock })
     }
 
     /// The store of an earlier rejoin, finished or not, on which no node has started.
@@ -100,9 +105,6 @@ impl Directory {
     /// Undoes [`Directory::create_store`]. If that fails, the next rejoin removes the store.
     pub(super) fn discard_store(&self) {
         let _ = fs::remove_dir_all(self.path.join(NEW_STORE));
-        if !self.existed {
-            let _ = fs::remove_dir(&self.path);
-        }
     }
 
     /// The first number that no folder of old data has.
@@ -120,7 +122,7 @@ impl Directory {
         if store == self.path {
             return Ok(None);
         }
-        let old = self.entries(&self.path)?;
+        let old = node_entries(&self.path)?;
         let [beside, inside] = places(&self.path, self.next_number());
         let aside = match old.first() {
             None => None,
@@ -136,26 +138,31 @@ impl Directory {
             move_all(&old[1..], aside)?;
             File::open(aside.join(".."))?.sync_all()?;
         }
-        move_all(&self.entries(store)?, &self.path)?;
+        move_all(&node_entries(store)?, &self.path)?;
         fs::remove_dir_all(store).with_context(|| format!("cannot remove {}", store.display()))?;
         Ok(aside)
     }
+}
 
-    /// The entries of `folder` that are a node's data.
-    fn entries(&self, folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
-        let unreadable = || format!("cannot list {}", folder.display());
-        let mut entries = Vec::new();
-        for entry in fs::read_dir(folder.canonicalize()?).with_context(unreadable)? {
-            let entry = entry.with_context(unreadable)?;
-            let (name, path) = (entry.file_name(), entry.path());
-            let name = name.to_string_lossy();
-            let stays = [LOCK_FILE, NEW_STORE, "lost+found"].contains(&&*name)
-                || name.starts_with(OLD_PREFIX)
-                || self.kept.iter().any(|kept| kept.starts_with(&path));
-            entries.extend((!stays).then_some(path));
+/// The entries of `folder` that are a node's data, half-written ones too.
+fn node_entries(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
+    let unreadable = || format!("cannot list {}", folder.display());
+    let mut entries = Vec::new();
+    for entry in fs::read_dir(folder.canonicalize()?).with_context(unreadable)? {
+        let entry = entry.with_context(unreadable)?;
+        let name = entry.file_name();
+        let name = name.to_string_lossy();
+        let whole = name
+            .strip_suffix(".partial")
+            .or(name.strip_suffix(".aside"));
+        if NODE_ENTRIES
+            .iter()
+            .any(|it| *it == name || Some(*it) == whole)
+        {
+            entries.push(entry.path());
         }
-        Ok(entries)
     }
+    Ok(entries)
 }
 
 fn move_into(entry: &Path, folder: &Path) -> io::Result<()> {
@@ -180,16 +187,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn old_data_goes_beside_the_directory_or_else_inside_and_secrets_stay() {
+    fn old_data_goes_beside_the_directory_or_else_inside_and_the_operators_files_stay() {
         // No folder can be made beside a directory whose name is as long as a name may be.
         for (name, place) in [("data".to_owned(), 0), ("d".repeat(255), 1)] {
             let folder = tempfile::tempdir().expect("a folder");
             let path = folder.path().join(name);
             let old = Store::open(path.clone()).expect("a store").id;
-            let secret = path.join("cluster.secret");
-            fs::write(&secret, "").expect("our own folder");
-            let kept = vec![secret.canonicalize().expect("it exists")];
-            let directory = Directory::open(path.clone(), kept).expect("it is not in use");
+            let kept = ["cluster.secret", "mail.pem"].map(|name| path.join(name));
+            for file in &kept {
+                fs::write(file, "").expect("our own folder");
+            }
+            let directory = Directory::open(path.clone()).expect("it is not in use");
+            assert!(Directory::open(path.clone()).is_err());
             let new = directory.create_store().expect("a store");
             let aside = directory.replace_with(&new.path).expect("it is moved");
             assert_eq!(aside.as_ref(), Some(&places(&directory.path, 1)[place]));
@@ -197,7 +206,7 @@ mod tests {
             drop(directory);
             let id_of = |path| Store::open(path).expect("it is whole").id;
             assert_eq!((aside.map(id_of), id_of(path)), (Some(old), new.id));
-            assert!(secret.exists());
+            assert!(kept.iter().all(|file| file.exists()));
         }
     }
 }

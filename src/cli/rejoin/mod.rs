@@ -180,18 +180,8 @@ impl<'a> Machine<'a> {
         config: &'a Config,
         node: &'a NodeSettings,
     ) -> anyhow::Result<Self> {
-        let security = &config.security;
-        let data_key_file = config.data_key_file();
-        let kept = [
-            Some(config_path),
-            Some(&security.secret_file),
-            Some(&security.operator_token_file),
-            Some(&data_key_file),
-            security.metrics_token_file.as_deref(),
-        ]
-        .map(|path| path.and_then(|path| path.canonicalize().ok()));
-        let directory =
-            Directory::open(config.data_dir(node), kept.into_iter().flatten().collect())?;
+        super::owner::check_node(config, &config.data_dir(node))?;
+        let directory = Directory::open(config.data_dir(node))?;
         let listen = node.peer_listen();
         TcpListener::bind((listen.host(), listen.port())).with_context(|| {
             format!(

@@ -20,7 +20,7 @@ use mesto_service::clock::{Clock as _, SystemClock};
 use mesto_storage::{DataDir, DataDirOptions};
 
 use self::data_key::Restoring;
-use super::{Answer, backup, client::probe, say, setup::empty_dir};
+use super::{Answer, backup, client::probe, owner, say, setup::empty_dir};
 use crate::{
     config::{Config, DATA_DIR_VARIABLE, NodeSettings},
     node::BookingApp,
@@ -123,6 +123,7 @@ pub(super) async fn recover(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
         "{} is not a node's data directory",
         survivor.display()
     );
+    owner::check_store(survivor)?;
     let target = config.data_dir(settings(&config, args.node)?);
     DataDir::check_empty(&target).context(
         "the new cluster's first node needs an empty directory; move the old one away, and \
@@ -189,6 +190,7 @@ impl Targets {
                 !targets.iter().any(|(_, other)| *other == path),
                 "node {id} is named twice, or has the directory of another node"
             );
+            owner::check_node(config, &path)?;
             DataDir::check_empty(&path)?;
             targets.push((settings.clone(), path));
         }

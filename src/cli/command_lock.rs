@@ -1,0 +1,64 @@
+//! The lock that keeps two commands from setting up or changing one folder at the same time.
+
+use std::fs::{self, DirBuilder, File, TryLockError};
+use std::os::unix::fs::DirBuilderExt as _;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, bail};
+
+/// Dropping it removes the file if it has made that, and the folder too if that has stayed empty.
+pub(super) struct CommandLock {
+    _file: File,
+    new_file: Option<PathBuf>,
+    new_folder: Option<PathBuf>,
+}
+
+impl CommandLock {
+    /// Locks the file `name` in `folder`. `advice` is for the case that another process has it.
+    pub(super) fn take(folder: &Path, name: &str, advice: &str) -> anyhow::Result<Self> {
+        let path = folder.join(name);
+        let [new_file, new_folder] =
+            [&*path, folder].map(|it| (!it.exists()).then(|| it.to_owned()));
+        let created = DirBuilder::new().recursive(true).mode(0o700).create(folder);
+        let file = created.and_then(|()| File::options().create(true).append(true).open(&path));
+        let name = folder.display();
+        let file =
+            file.with_context(|| format!("cannot write to {name}, and nothing was changed"))?;
+        // A file system without locks still serves a single command.
+        if let Err(TryLockError::WouldBlock) = file.try_lock() {
+            bail!("{name} is in use, and nothing was changed: {advice}");
+        }
+        Ok(Self {
+            _file: file,
+            new_file,
+            new_folder,
+        })
+    }
+}
+
+impl Drop for CommandLock {
+    fn drop(&mut self) {
+        self.new_file
+            .iter()
+            .for_each(|it| drop(fs::remove_file(it)));
+        self.new_folder
+            .iter()
+            .for_each(|it| drop(fs::remove_dir(it)));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_second_command_is_refused_and_nothing_is_left() {
+        let parent = tempfile::tempdir().expect("a folder");
+        let folder = parent.path().join("new");
+        let take = || CommandLock::take(&folder, "lock", "wait");
+        let first = take().expect("it is free");
+        assert!(take().is_err_and(|error| error.to_string().ends_with("wait")));
+        drop(first);
+        assert!(!folder.exists());
+    }
+}
