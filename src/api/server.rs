@@ -20,7 +20,7 @@ use hyper_util::{
 };
 use mesto_service::{
     Service,
-    limits::{HEADER_BYTES, HEADERS_MAX},
+    limits::{HEADER_BYTES, HEADERS_MAX, Limits},
 };
 use tokio::{
     io::{AsyncRead, AsyncWrite},
@@ -59,7 +59,22 @@ pub async fn serve(
     stop: impl Future<Output = ()> + Send,
     grace: Duration,
 ) {
-    let limits = service.limits().clone();
+    let stop = Box::pin(async {
+        stop.await;
+        service.events().stop();
+    });
+    serve_with_limits(listener, tls, router, service.limits(), stop, grace).await;
+}
+
+/// The same, for routes that need no service.
+pub async fn serve_with_limits(
+    listener: TcpListener,
+    tls: Option<Arc<dyn Tls>>,
+    router: Router,
+    limits: &Limits,
+    mut stop: BoxFuture<'_, ()>,
+    grace: Duration,
+) {
     let permits = Arc::new(Semaphore::new(limits.connections));
     let connections = GracefulShutdown::new();
     let mut server = http1::Builder::new();
@@ -72,7 +87,6 @@ pub async fn serve(
     let handshake_timeout = HANDSHAKE_TIMEOUT.min(Duration::from_millis(limits.header_read_ms));
     // Dropping the sender ends the handshakes that are under way.
     let (accepting, _) = watch::channel(());
-    tokio::pin!(stop);
     loop {
         let (stream, address, permit) = tokio::select! {
             accepted = accept(&listener, &permits) => match accepted {
@@ -105,7 +119,6 @@ pub async fn serve(
         });
     }
     drop((listener, accepting));
-    service.events().stop();
     if tokio::time::timeout(grace, connections.shutdown())
         .await
         .is_err()

@@ -19,7 +19,7 @@ use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::util::SubscriberInitExt as _;
 use tracing_subscriber::{EnvFilter, fmt, reload};
 
-use super::output::{chain, print_error};
+use super::output::print_error;
 use super::rejoin::self_repair;
 use crate::build_info::unoptimised_warning;
 use crate::config::{Config, LogFormat, LogSettings, NodeSettings};
@@ -95,13 +95,7 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     match ended {
         Ok(()) => Ok(ExitCode::SUCCESS),
         Err(error) if repairs_itself => Err(self_repair::restart_after(error)),
-        Err(error) if format!("{error:#}").contains("damaged") => {
-            anyhow::bail!(
-                "{}. `mesto rejoin` replaces this node, and keeps its old data",
-                chain(&error)
-            )
-        }
-        Err(error) => Err(error),
+        Err(error) => Err(self_repair::with_advice(error, &folder)),
     }
 }
 

@@ -8,6 +8,7 @@ use clap::Args;
 use mesto_booking::ledger::StateWalk;
 use mesto_storage::VerifyReport;
 
+use super::rejoin::self_repair;
 use super::{backup, client_runtime, say};
 use crate::archive::Location;
 
@@ -41,7 +42,10 @@ pub(super) fn run(args: &VerifyArgs) -> anyhow::Result<ExitCode> {
     if report.is_sound() {
         Ok(ExitCode::SUCCESS)
     } else {
-        say("do not start this node: replace it with `mesto rejoin`");
+        say(&format!(
+            "do not start this node: {}",
+            self_repair::remedy(directory)
+        ));
         Ok(ExitCode::FAILURE)
     }
 }

@@ -26,6 +26,7 @@ mod serve;
 mod settings;
 mod supervisor;
 mod systemd;
+mod waiting;
 mod webhooks;
 
 pub use adapter::BookingApp;
@@ -34,3 +35,4 @@ pub use replica::ClusterReplica;
 pub(crate) use serve::stop_signal;
 pub use serve::{ConsensusFailed, serve};
 pub use settings::LiveSettings;
+pub use waiting::answer_probes;

@@ -28,6 +28,7 @@ use tokio::sync::watch;
 use super::https::{self, Acceptor, Acme, CertificateMetrics, Https};
 use super::outbound::Outbound;
 use super::rotation::{Secrets, data_key::DataKeyFile};
+use super::waiting::StartProgress;
 use super::{
     BookingApp, ClusterReplica, Reloader, disk, joining, listen::listen, metrics::NodeMetrics,
     systemd,
@@ -74,11 +75,13 @@ pub async fn serve(
         ..DataDirOptions::default()
     };
     joining::mark_used(&folder)?;
+    let progress = StartProgress::begin("reading the journal, and opening the store");
     let data = DataDir::open(&folder, &options).context("cannot open the node's data")?;
     let data = Arc::new(data);
     let clock = Arc::new(SystemClock);
     let secrets = Secrets::load(&config, https.clone(), Arc::clone(&data_keys))?;
     let ((key, other_keys), transport) = (secrets.cluster_keys(), secrets.transport.clone());
+    progress.step("checking the log, and loading the state");
     let starting = Node::start(parts(
         &config,
         id,
@@ -113,6 +116,7 @@ pub async fn serve(
         http_settings.metrics_token.clone(),
     )?;
 
+    progress.step("looking up this node's addresses");
     let peer_address = settings.peer_listen().clone();
     let peer_listener = consensus.spawn(async move { listen(&peer_address).await });
     let peer_listener = peer_listener.await.context("the peer server failed")??;
@@ -133,12 +137,13 @@ pub async fn serve(
     if let Some(list) = settings.read_member_list(&config) {
         node.remember(list);
     }
+    progress.step("asking the other members, and looking for other clusters at their addresses");
     node.check_health().await;
     let is_first_start =
         joining::bootstrap_once(&node, &settings, initial_members(&config)).await?;
     if node.status().cluster.is_none() {
         tracing::warn!(
-            "this node belongs to no cluster yet: after `mesto join` or `mesto rejoin` it only waits for the leader. If it has lost its data, run `mesto rejoin`; if it is new, bootstrap a cluster or add it to one"
+            "this node belongs to no cluster yet: after `mesto join` or `mesto rejoin` it only waits for the leader. If its volume is not mounted, mount it. If it has lost its data, run `mesto rejoin`, or `mesto restore` if it was the only node. If it is new, bootstrap a cluster or add it to one"
         );
     }
     let service = Service::new(Parts {
@@ -171,7 +176,7 @@ pub async fn serve(
     if let Some(https) = https {
         registry.register_collector(Box::new(CertificateMetrics(Arc::clone(&https))));
         renewing = Acme::start(&https, &service)?;
-        tls = Some(Arc::new(Acceptor::new(https, Arc::clone(&service))?) as _);
+        tls = Some(Arc::new(Acceptor::new(https, Some(Arc::clone(&service)))?) as _);
     }
     let mut router = mesto_api::router(
         Arc::clone(&service),
@@ -196,6 +201,7 @@ pub async fn serve(
         stopped(clients_stopped),
         grace,
     ));
+    drop(progress);
     tracing::info!(node = id, version = mesto_service::replica::VERSION, format = node.format(), http = %settings.http, peer = %settings.peer, data = %folder.display(), "serving");
     systemd::ready();
     let mut watchers = vec![

@@ -29,6 +29,11 @@ pub(super) fn reloading() {
     notify(&states);
 }
 
+/// Sets the line of `systemctl status`.
+pub(super) fn status(line: &str) {
+    notify(&[NotifyState::Status(line)]);
+}
+
 pub(super) fn stopping() {
     notify(&[NotifyState::Stopping, NotifyState::Status("stopping")]);
 }
@@ -40,10 +45,10 @@ pub(super) async fn report_status(node: Node) {
     }
     let mut reported = String::new();
     loop {
-        let status = status_of(&node);
-        if status != reported {
-            notify(&[NotifyState::Status(&status)]);
-            reported = status;
+        let line = status_of(&node);
+        if line != reported {
+            status(&line);
+            reported = line;
         }
         tokio::time::sleep(STATUS_INTERVAL).await;
     }

@@ -28,6 +28,14 @@ pub(crate) fn prefixed_probes() -> Router<Arc<App>> {
         .route("/api/v1/metrics", get(super::metrics::show))
 }
 
+/// The routes of a process that runs no node yet: it is alive, and refuses everything else with `cause`.
+pub fn waiting_router(cause: &'static str) -> Router {
+    Router::new()
+        .route("/livez", get(livez))
+        .route("/api/v1/livez", get(livez))
+        .fallback(async move || Problem::new(Code::Unavailable, cause).render("none"))
+}
+
 /// Whether this is the path of a probe, which is let through however busy the node is.
 pub(crate) fn is_probe(path: &str) -> bool {
     let path = path.strip_prefix("/api/v1").unwrap_or(path);

@@ -3,7 +3,7 @@
 pub(crate) mod backup;
 pub(crate) mod config;
 pub(crate) mod doctor;
-pub(crate) mod health;
+pub mod health;
 pub mod join_tokens;
 pub mod metrics;
 pub mod rotation;

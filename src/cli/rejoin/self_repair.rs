@@ -14,8 +14,9 @@ use mesto_service::clock::{Clock as _, SystemClock};
 use mesto_storage::StorageError;
 
 use super::{Machine, serving_clusters};
+use crate::cli::output::chain;
 use crate::config::{Config, NodeSettings, Replacement, read_own_member_list};
-use crate::node::ConsensusFailed;
+use crate::node::{ConsensusFailed, answer_probes};
 
 /// Carries the failure from the failed process to the one that replaces it.
 const FAILURE_VARIABLE: &str = "MESTO_INTERNAL_FAILURE";
@@ -68,7 +69,7 @@ pub(in crate::cli) async fn repair(
     // A directory without this list is empty or unfinished, or has never been a member's.
     let list = read_own_member_list(&folder).filter(|list| list.members.len() > 1);
     let Some(list) = list.filter(|_| is_damaged(&folder, &failure)) else {
-        anyhow::bail!(failure);
+        return Err(with_advice(anyhow::anyhow!(failure), &folder));
     };
     let repair = async {
         let machine = Machine::open(config_path, config, node)?;
@@ -95,7 +96,9 @@ pub(in crate::cli) async fn repair(
             tokio::time::sleep(RETRY_PAUSE).await;
         }
     };
-    let rejoined = repair.await.with_context(|| {
+    let waiting = "this node's store is damaged, and it repairs itself as soon as the other members have a majority";
+    let repaired = answer_probes(config, node, waiting, Box::pin(repair)).await;
+    let rejoined = repaired.with_context(|| {
         format!(
             "{failure}. Check the disk, and run `mesto rejoin`; the node does not repair itself"
         )
@@ -103,6 +106,27 @@ pub(in crate::cli) async fn repair(
     let old_data = rejoined.old_data.unwrap_or_default();
     tracing::warn!(node = rejoined.node, old_data = %old_data.display(), "this node has repaired itself under a new id; check the disk, and remove the old data");
     Ok(())
+}
+
+/// Adds the remedy to a failure that comes from a damaged store in `folder`.
+pub(in crate::cli) fn with_advice(error: anyhow::Error, folder: &Path) -> anyhow::Error {
+    if !format!("{error:#}").contains("damaged") {
+        return error;
+    }
+    anyhow::anyhow!("{}. To repair this node, {}", chain(&error), remedy(folder))
+}
+
+/// What to do about the damaged store in `folder`.
+pub(in crate::cli) fn remedy(folder: &Path) -> &'static str {
+    match read_own_member_list(folder).map(|list| list.members.len()) {
+        Some(1) => {
+            "move its data directory away, and run `mesto restore` with a backup: it is the only member, so no other has the data"
+        }
+        Some(_) => "replace it with `mesto rejoin`, which keeps its old data",
+        None => {
+            "replace it with `mesto rejoin`. If it is the only member, move its data directory away, and run `mesto restore` with a backup"
+        }
+    }
 }
 
 /// A full disk, a lack of permission or a wrong build also stops a node, and a new store would not help.

@@ -22,13 +22,17 @@ const ACME_ALPN: &[u8] = b"acme-tls/1";
 
 pub(in crate::node) struct Acceptor {
     https: Arc<Https>,
-    service: Arc<Service>,
+    /// `None` while no node runs.
+    service: Option<Arc<Service>>,
     /// A self-signed certificate for the time before ACME has issued one, so that probes get a response.
     placeholder: Arc<ServerConfig>,
 }
 
 impl Acceptor {
-    pub(in crate::node) fn new(https: Arc<Https>, service: Arc<Service>) -> anyhow::Result<Self> {
+    pub(in crate::node) fn new(
+        https: Arc<Https>,
+        service: Option<Arc<Service>>,
+    ) -> anyhow::Result<Self> {
         let mut params = CertificateParams::new(https.settings.acme_domains.clone())?;
         let subject = &mut params.distinguished_name;
         subject.push(rcgen::DnType::CommonName, "Mesto has no certificate yet");
@@ -67,10 +71,11 @@ impl Acceptor {
             self.https.settings.uses_acme(),
             "a challenge came, but ACME is off"
         );
+        let service = self.service.as_ref().context("no node runs")?;
         let read = |view: &ReadView<'_>| query::acme_challenges(view.store);
         // The authority may be quicker than replication.
-        let fresh = self.service.read(None, Consistency::Linearizable, read);
-        let challenges = fresh.await.or_else(|_| self.service.read_local(read));
+        let fresh = service.read(None, Consistency::Linearizable, read);
+        let challenges = fresh.await.or_else(|_| service.read_local(read));
         let mut challenges = challenges.into_iter().flat_map(|indexed| indexed.value);
         let challenge = challenges.find(|challenge| challenge.domain == domain);
         let challenge = challenge.context("no challenge is pending for the name")?;
