@@ -8,6 +8,7 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use mesto_api::MetricsToken;
 use mesto_raft::Node;
+use mesto_service::clock::{Clock as _, SystemClock};
 use mesto_service::doctor::BackupReport;
 use mesto_service::{Service, data_keys::DataKeys, mail::MailQueue, replica::Replica};
 use tokio::sync::watch;
@@ -16,7 +17,7 @@ use tokio::task::JoinHandle;
 use super::settings::{Drill, LiveSettings};
 use super::{alerts, backup::Backup, mail::Mail, notes::NotesFile, webhooks};
 use crate::archive::BackupMetrics;
-use crate::config::{Config, NodeSettings};
+use crate::config::{Config, NodeSettings, Replacement};
 
 /// How long emails and webhooks that are under way may take when the node stops.
 const STOP_TIMEOUT: Duration = Duration::from_secs(5);
@@ -54,6 +55,7 @@ impl Outbound {
             differs: Arc::new(AtomicBool::new(true)),
         };
         let (metrics, noted) = (backup.metrics.clone(), Arc::clone(&notes));
+        let repaired_at_ms = Replacement::read(data_dir).and_then(|it| it.repaired_at_ms);
         let (http, folder) = (own.http.clone(), data_dir.to_owned());
         let settings = LiveSettings::new(config, http, folder, Arc::clone(&replica), keys)
             .with_drill(Arc::clone(&drill))
@@ -65,6 +67,7 @@ impl Outbound {
                         base_time_ms: summary.base_written_ms.unwrap_or(0),
                     };
                 }
+                report.repaired = repaired_at_ms.and_then(describe_repair);
                 report.has_open_metrics = !metrics_token.is_set();
                 report.alerts.clone_from(&noted.lock().alerts);
             });
@@ -149,6 +152,15 @@ impl Outbound {
             tracing::error!(%error, "continuous backup ended badly");
         }
     }
+}
+
+/// The detail of the advice `repaired`, for a week after a self-repair.
+fn describe_repair(repaired_at_ms: u64) -> Option<String> {
+    const WEEK_MS: u64 = 7 * 86_400_000;
+    let at = jiff::Timestamp::from_second(i64::try_from(repaired_at_ms / 1_000).ok()?).ok()?;
+    (SystemClock.now_ms().abs_diff(repaired_at_ms) < WEEK_MS).then(|| {
+        format!("this node found its store damaged at {at}, and replaced it with a copy from the other members")
+    })
 }
 
 impl Drop for Outbound {

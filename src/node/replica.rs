@@ -209,6 +209,7 @@ impl Replica for ClusterReplica {
             problems: problems.collect(),
             nodes: nodes.collect(),
             cluster: status.cluster,
+            former_cluster: self.node.former_cluster().map(|id| id.to_string()),
             node: status.node,
             state: status.state.to_owned(),
             leader: status.leader,

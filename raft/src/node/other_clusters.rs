@@ -205,6 +205,15 @@ impl Node {
         })
     }
 
+    /// The cluster that this machine was a member of, while its node is empty.
+    pub fn former_cluster(&self) -> Option<ClusterId> {
+        let inner = &self.inner;
+        let own = inner.monitor.configured.get(&inner.id())?;
+        let list = inner.others.lock().remembered.clone()?;
+        let was_here = list.members.values().any(|member| member.peer == own.peer);
+        (was_here && inner.peers.identity.cluster().is_none()).then_some(list.cluster)
+    }
+
     /// Gives the node the list that this machine has kept. With an empty disk, it asks those members before it bootstraps a cluster.
     pub fn remember(&self, list: MemberList) {
         self.inner.others.lock().remembered = Some(list);

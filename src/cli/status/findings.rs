@@ -39,7 +39,11 @@ impl Status {
                 let cause = node.troubles.first().map_or("", String::as_str);
                 let detail = format!("node {} does not answer at {}: {cause}", node.id, node.http);
                 let id = Some(node.id).filter(|id| *id > 0);
-                findings.push(json!(Finding::new("member_down", id, detail)));
+                let finding = Finding::new("member_down", id, detail);
+                findings.push(match self.nodes.len() {
+                    1 => json!(finding.for_single_node()),
+                    _ => json!(finding),
+                });
             }
         }
         findings.sort_by_key(|it| (it["severity"] != "problem", it["node"].as_u64()));

@@ -335,6 +335,7 @@ mod tests {
 
     fn view(nodes: Vec<NodeView>) -> ClusterView {
         ClusterView {
+            former_cluster: None,
             cluster: Some("c".to_owned()),
             node: 1,
             state: "leader".to_owned(),

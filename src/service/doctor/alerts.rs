@@ -2,7 +2,7 @@
 //!
 //! A lost majority must be reported too, so alerts do not go through the log. Each problem has a counter that rises by one with
 //! each email, and is odd while the problem is known. Nodes pass their counters to each other in their reports, and keep the
-//! highest.
+//! highest. A self-repair is emailed at once and has no end, so its counter rises by two.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -12,7 +12,7 @@ use std::{
 use mesto_booking::{accounts::account::Role, query, settings::Language, text};
 use tokio::time::Instant;
 
-use super::{Finding, Severity};
+use super::{Finding, REPAIRED, Severity};
 use crate::{
     Failure, Service,
     i18n::Texts,
@@ -21,7 +21,8 @@ use crate::{
 };
 
 /// Problems that several nodes report for one cause. Each makes one alert, whichever nodes have it.
-const SHARED_KINDS: [&str; 9] = [
+const SHARED_KINDS: [&str; 10] = [
+    "cloned",
     "no_majority",
     "writes_stalled",
     "diverged",
@@ -111,17 +112,19 @@ impl Alerts {
         turn: Duration,
     ) -> Option<Due> {
         let (now, settle) = (Instant::now(), settle_time(delay));
+        let counter = |key: &str| self.counters.get(key).copied().unwrap_or(0);
+        let is_repair = |finding: &Finding| finding.kind == REPAIRED;
         let problems = || {
+            let is_untold = |it: &Finding| is_repair(it) && counter(&key(it)) == 0;
             findings
                 .iter()
-                .filter(|it| it.severity == Severity::Problem)
+                .filter(move |it| it.severity == Severity::Problem || is_untold(it))
         };
         let present: BTreeSet<String> = problems().map(key).collect();
         self.seen.retain(|_, (_, last)| now - *last <= settle);
         for key in &present {
             self.seen.entry(key.clone()).or_insert((now, now)).1 = now;
         }
-        let counter = |key: &str| self.counters.get(key).copied().unwrap_or(0);
         let is_open = |key: &str| counter(key) % 2 == 1;
         // Silence from a node says nothing about its problems, and a node without a majority knows too little.
         let is_down = |id| view.nodes.iter().any(|node| node.id == id && !node.up);
@@ -139,8 +142,15 @@ impl Alerts {
         let new = || problems().filter(|finding| !is_open(&key(finding)));
         let mut due = Due::default();
         // Problems that began at about the same time go into one email.
-        if new().any(|finding| age(finding) >= delay + turn) {
-            let lasting = new().filter(|finding| age(finding) >= delay / 2);
+        let delay_of = |finding: &Finding| {
+            if is_repair(finding) {
+                Duration::ZERO
+            } else {
+                delay
+            }
+        };
+        if new().any(|finding| age(finding) >= delay_of(finding) + turn) {
+            let lasting = new().filter(|finding| age(finding) >= delay_of(finding) / 2);
             due.began = lasting.cloned().collect();
         }
         if self.absent.values().any(|at| now - *at >= settle + turn) {
@@ -151,7 +161,8 @@ impl Alerts {
             due.ended = over.map(|(key, _)| key.clone()).collect();
         }
         let told = due.began.iter().map(key).chain(due.ended.iter().cloned());
-        let counters = told.map(|key| (key.clone(), counter(&key).saturating_add(1)));
+        let step = |key: &str| 1 + u32::from(parts(key).0 == REPAIRED);
+        let counters = told.map(|key| (key.clone(), counter(&key).saturating_add(step(&key))));
         due.counters = counters.collect();
         (!due.counters.is_empty()).then_some(due)
     }
@@ -200,10 +211,12 @@ impl Service {
         {
             paragraphs.push(texts.get("alert-stopped"));
         }
-        if !due.began.is_empty() {
-            paragraphs.push(texts.get("alert-began"));
+        let (repairs, problems): (Vec<_>, Vec<_>) =
+            due.began.iter().partition(|it| it.kind == REPAIRED);
+        for (id, findings) in [("alert-began", problems), ("alert-repaired", repairs)] {
+            paragraphs.extend((!findings.is_empty()).then(|| texts.get(id)));
             paragraphs.extend(
-                due.began
+                findings
                     .iter()
                     .map(|it| format!("{}: {}\n{}", name(&it.kind, it.node), it.detail, it.remedy)),
             );

@@ -1,6 +1,7 @@
 //! The doctor: what is wrong with the cluster and what to do, from the reports of its members.
 
 pub mod alerts;
+mod kinds;
 mod report;
 #[cfg(test)]
 mod tests;
@@ -9,11 +10,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
+pub use kinds::KINDS;
 pub use report::{BackupReport, MailRoute, NodeReport};
 
 use crate::{Admin, Indexed, Service, mail::outage_advice, replica::ClusterView};
 
 pub const MAIL_OUTAGE: &str = "mail_outage";
+/// The only advice that is emailed.
+const REPAIRED: &str = "repaired";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -44,129 +48,6 @@ pub struct Diagnosis {
     pub backup: Option<BackupReport>,
 }
 
-/// Each kind of finding, with its severity and its remedy.
-pub const KINDS: [(&str, Severity, &str); 24] = {
-    use Severity::{Advice, Problem};
-    [
-        (
-            "not_initialized",
-            Problem,
-            "If the cluster has other members, run `mesto rejoin` on this machine. Only a new cluster needs `mesto cluster init`.",
-        ),
-        (
-            "member_down",
-            Problem,
-            "Start the node. If only its data is damaged or gone, run `mesto rejoin` on its machine. If its configuration is gone too, run `mesto cluster remove-node --id N`, then `mesto cluster token` and `mesto join`.",
-        ),
-        (
-            "no_majority",
-            Problem,
-            "Start the other nodes, or repair the network between them. If most machines are lost for good, see `mesto recover --help`.",
-        ),
-        (
-            "writes_stalled",
-            Problem,
-            "Wait for a node that is catching up, and check the disks of the followers.",
-        ),
-        (
-            "diverged",
-            Problem,
-            "Stop the node that refuses requests, and run `mesto rejoin` there. It keeps the old directory for an inquiry.",
-        ),
-        (
-            "other_cluster",
-            Problem,
-            "Keep the cluster that serves, unless the other has newer bookings. Stop the other's nodes, and run `mesto rejoin TOKEN` on their machines, each with a token from `mesto cluster token`.",
-        ),
-        (
-            "clock_skew",
-            Problem,
-            "Set the machine's clock right, and turn on time synchronization. No restart is needed.",
-        ),
-        (
-            "time_ahead",
-            Problem,
-            "Wait, or take a backup and run `mesto restore --reset-time`.",
-        ),
-        (
-            "address_changed",
-            Problem,
-            "Run `mesto cluster update-node`, or put the old addresses back into the node's file.",
-        ),
-        ("disk_low", Problem, "Free some space on the node's disk."),
-        (
-            "disk_full",
-            Problem,
-            "Free some space, then run `mesto cluster snapshot` on that node.",
-        ),
-        (
-            "disk_replaced",
-            Problem,
-            "Start the node on its own directory, or stop it and run `mesto rejoin`.",
-        ),
-        (
-            "data_key",
-            Problem,
-            "Start all members, or put the node's data.key back.",
-        ),
-        (
-            "certificate",
-            Problem,
-            "Correct the cause, and send the node SIGHUP.",
-        ),
-        (
-            "backup",
-            Problem,
-            "Make the archive reachable and writable for every voter. `mesto config show` shows its settings, and `mesto verify` checks it.",
-        ),
-        (
-            "settings_differ",
-            Problem,
-            "Run `mesto config adopt` against a node whose settings are right. Then remove these keys from every node's file, and restart the nodes one at a time.",
-        ),
-        (
-            MAIL_OUTAGE,
-            Problem,
-            "Run `mesto mail test ADDRESS` to see the server's reply, and correct the settings. Waiting emails are sent afterwards.",
-        ),
-        (
-            "unfinished_rotation",
-            Problem,
-            "With all members up, run the same `mesto cluster rotate` command again.",
-        ),
-        (
-            "mail_not_sent",
-            Advice,
-            "Set up a mail server under Manage, or with `mesto config set mail.transport=smtp mail.smtp_host=HOST mail.from=ADDRESS`.",
-        ),
-        (
-            "no_backup",
-            Advice,
-            "Turn it on with `mesto config set backup.to=PLACE backup.recipient=AGE_KEY`.",
-        ),
-        (
-            "no_fault_tolerance",
-            Advice,
-            "Run three or five voters, and keep them up. `mesto cluster token` and `mesto join` add one.",
-        ),
-        (
-            "metrics_open",
-            Advice,
-            "Name a token file in security.metrics_token_file on every node, and send SIGHUP.",
-        ),
-        (
-            "restored_copy",
-            Advice,
-            "Nothing, if this is a drill. For the real cluster, restore again without --copy.",
-        ),
-        (
-            "old_cluster_alive",
-            Problem,
-            "For a drill, restore with --copy. If this is the real cluster, stop the old one; then wait, or set mail.transport, backup.to and webhooks.enabled again with `mesto config set`.",
-        ),
-    ]
-};
-
 impl Finding {
     #[must_use]
     pub fn new(kind: &str, node: Option<u64>, detail: impl Into<String>) -> Self {
@@ -180,6 +61,15 @@ impl Finding {
             detail: detail.into(),
             remedy,
         }
+    }
+
+    /// The same finding, with the remedy for a cluster of one node.
+    #[must_use]
+    pub fn for_single_node(self) -> Self {
+        let mut remedies = kinds::SINGLE_NODE_REMEDIES.iter();
+        let own = remedies.find(|(kind, _)| *kind == self.kind);
+        let remedy = own.map_or(self.remedy, |(_, remedy)| remedy);
+        Self { remedy, ..self }
     }
 }
 
@@ -236,6 +126,8 @@ fn diagnose(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Diagnosi
     for (node, report) in reports {
         let problems = report.problems.iter();
         findings.extend(problems.map(|(kind, message)| Finding::new(kind, Some(*node), message)));
+        let repair = report.repaired.iter();
+        findings.extend(repair.map(|detail| Finding::new(REPAIRED, Some(*node), detail)));
     }
     let voters = || view.nodes.iter().filter(|node| node.voter);
     let sound = voters().filter(|it| it.up && it.state != "stopped" && it.problem.is_none());
@@ -247,12 +139,20 @@ fn diagnose(view: &ClusterView, reports: &BTreeMap<u64, NodeReport>) -> Diagnosi
         base_time_ms: one.base_time_ms.max(other.base_time_ms),
     });
     if view.cluster.is_none() {
-        let detail = "this node belongs to no cluster";
+        let detail = match &view.former_cluster {
+            Some(id) => format!(
+                "this node was a member of the cluster {id}, but its data directory is empty"
+            ),
+            None => "this node belongs to no cluster".to_owned(),
+        };
         findings.push(Finding::new("not_initialized", Some(view.node), detail));
     } else {
         findings.extend(members(view, reports));
         findings.extend(differences(view, reports));
         findings.extend(advice(reports, spare_voters == Some(0), backup.is_some()));
+    }
+    if view.nodes.len() == 1 {
+        findings = findings.into_iter().map(Finding::for_single_node).collect();
     }
     findings.sort_by_key(|finding| finding.severity);
     Diagnosis {

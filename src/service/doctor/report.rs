@@ -25,6 +25,8 @@ pub struct NodeReport {
     pub archive_note: Option<String>,
     /// The kind and the detail of a finding, if a restored cluster leaves some of its settings off.
     pub paused: Option<(String, String)>,
+    /// The detail of the advice `repaired`. It is not among the problems, because an older build would take it for one.
+    pub repaired: Option<String>,
     /// Whether `/metrics` asks for no token.
     pub has_open_metrics: bool,
     /// See [`Alerts`](super::alerts::Alerts).

@@ -30,6 +30,7 @@ fn view(down: &[u64]) -> ClusterView {
         message: String::new(),
     });
     ClusterView {
+        former_cluster: None,
         cluster: Some("c".to_owned()),
         node: 1,
         state: "follower".to_owned(),
@@ -144,4 +145,31 @@ async fn a_problem_does_not_end_because_its_node_is_out_of_sight() {
     assert_eq!(watch(&mut alerts, (&[], &[3]), 300).await, []);
     assert_eq!(watch(&mut alerts, (&[], &[2, 3]), 300).await, []);
     assert_eq!(watch(&mut alerts, (&[], &[]), 300).await, [(0, 1)]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_self_repair_is_advice_that_is_emailed_at_once_and_once() {
+    let mut repaired = report(&[]);
+    repaired.repaired = Some("damaged".to_owned());
+    let findings = diagnose(&view(&[]), &BTreeMap::from([(1, repaired)])).findings;
+    assert!(findings.iter().all(|it| it.severity == Severity::Advice));
+    let mut alerts = Alerts::new(BTreeMap::new());
+    assert_eq!(watch(&mut alerts, (&findings, &[]), 1).await, [(1, 0)]);
+    assert_eq!(watch(&mut alerts, (&findings, &[]), 700).await, []);
+    assert_eq!(watch(&mut alerts, (&[], &[]), 700).await, []);
+}
+
+#[test]
+fn a_single_node_is_not_sent_to_other_members() {
+    let mut alone = view(&[1]);
+    alone.nodes.truncate(1);
+    let mut report = report(&[]);
+    let kinds = ["no_majority", "writes_stalled", "data_key"];
+    report.problems = kinds.map(|kind| (kind.to_owned(), String::new())).into();
+    let findings = diagnose(&alone, &BTreeMap::from([(1, report)])).findings;
+    assert_eq!(findings.len(), 4);
+    for Finding { remedy, .. } in findings {
+        let others = ["rejoin", "followers", "other nodes", "members"];
+        assert!(!others.iter().any(|it| remedy.contains(it)), "{remedy}");
+    }
 }

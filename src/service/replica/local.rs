@@ -237,6 +237,7 @@ impl Replica for LocalReplica {
         let index = self.state.read().index;
         let state = if up { "leader" } else { "candidate" };
         ClusterView {
+            former_cluster: None,
             cluster: Some("local".to_owned()),
             node: 1,
             state: state.to_owned(),

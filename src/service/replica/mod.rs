@@ -242,6 +242,9 @@ pub enum ControlError {
 pub struct ClusterView {
     /// The cluster's id, once it is initialised.
     pub cluster: Option<String>,
+    /// The cluster that this machine was a member of, while its data directory is empty.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub former_cluster: Option<String>,
     /// The responding node.
     pub node: u64,
     /// The node's current state: `leader`, `follower`, `candidate`, `learner` or `stopped`.

@@ -155,9 +155,14 @@ fn a_store_that_is_damaged_at_the_start_is_repaired_once_the_others_have_a_major
     flip_a_byte(&third.path("data"));
     third.serve();
     third.await_log("as soon as the others have a majority");
+    until("it is alive", || {
+        third.get("/livez").starts_with("HTTP/1.1 200")
+    });
+    assert!(third.readiness().contains("repairs itself"));
     assert!(!third.path("data.old-1").exists());
     second.serve();
     first.await_members(&[1, 2, 4], &[]);
+    assert!(third.run("doctor", 0).contains("advice (repaired, node 4)"));
     third.run("verify mesto/data.old-1", 1);
 
     third.stop();

@@ -1,0 +1,154 @@
+//! The kinds of findings, with their severities and remedies.
+
+use super::{MAIL_OUTAGE, REPAIRED, Severity};
+
+/// Each kind of finding, with its severity and its remedy.
+pub const KINDS: [(&str, Severity, &str); 26] = {
+    use Severity::{Advice, Problem};
+    [
+        (
+            "not_initialized",
+            Problem,
+            "If the node's volume is not mounted, mount it and restart the node. If its data is lost, run `mesto rejoin` on this machine, or `mesto restore` if it was the only node. Only a new cluster needs `mesto cluster init`.",
+        ),
+        (
+            "member_down",
+            Problem,
+            "Start the node. If only its data is damaged or gone, run `mesto rejoin` on its machine. If its configuration is gone too, run `mesto cluster remove-node --id N`, then `mesto cluster token` and `mesto join`.",
+        ),
+        (
+            "no_majority",
+            Problem,
+            "Start the other nodes, or repair the network between them. If most machines are lost for good, see `mesto recover --help`.",
+        ),
+        (
+            "writes_stalled",
+            Problem,
+            "Wait for a node that is catching up, and check the disks of the followers.",
+        ),
+        (
+            "diverged",
+            Problem,
+            "Stop the node that refuses requests, and run `mesto rejoin` there. It keeps the old directory for an inquiry.",
+        ),
+        (
+            "other_cluster",
+            Problem,
+            "Keep the cluster that serves, unless the other has newer bookings. Stop the other's nodes, and run `mesto rejoin TOKEN` on their machines, each with a token from `mesto cluster token`. If you cannot stop a cluster that keeps yours from serving, run `mesto cluster unfence` on a machine of yours.",
+        ),
+        (
+            "cloned",
+            Problem,
+            "Decide which machine is the real one, and stop the node on the other. If `mesto doctor` on the real one then still names folders of the backup archive, move those out of the archive, and keep them: they may have earlier backups. For a trial, use `mesto restore --copy`; to move a node, stop it before you copy it.",
+        ),
+        (
+            "clock_skew",
+            Problem,
+            "Set the machine's clock right, and turn on time synchronization. No restart is needed.",
+        ),
+        (
+            "time_ahead",
+            Problem,
+            "Wait, or take a backup and run `mesto restore --reset-time`.",
+        ),
+        (
+            "address_changed",
+            Problem,
+            "If the node has moved, run `mesto cluster update-node`. If the machine is a copy, stop its node. Otherwise put the old addresses back into the node's file.",
+        ),
+        ("disk_low", Problem, "Free some space on the node's disk."),
+        (
+            "disk_full",
+            Problem,
+            "Free some space, then run `mesto cluster snapshot` on that node.",
+        ),
+        (
+            "disk_replaced",
+            Problem,
+            "Start the node on its own directory, or stop it and run `mesto rejoin`.",
+        ),
+        (
+            "data_key",
+            Problem,
+            "Start all members, or put the node's data.key back.",
+        ),
+        (
+            "certificate",
+            Problem,
+            "Correct the cause, and send the node SIGHUP.",
+        ),
+        (
+            "backup",
+            Problem,
+            "Make the archive reachable and writable for every voter. `mesto config show` shows its settings, and `mesto verify` checks it.",
+        ),
+        (
+            "settings_differ",
+            Problem,
+            "Run `mesto config adopt` against a node whose settings are right. Then remove these keys from every node's file, and restart the nodes one at a time.",
+        ),
+        (
+            MAIL_OUTAGE,
+            Problem,
+            "Run `mesto mail test ADDRESS` to see the server's reply, and correct the settings. Waiting emails are sent afterwards.",
+        ),
+        (
+            "unfinished_rotation",
+            Problem,
+            "With all members up, run the same `mesto cluster rotate` command again.",
+        ),
+        (
+            REPAIRED,
+            Advice,
+            "Check that machine's disk, and then remove the old data. This advice ends a week after the repair.",
+        ),
+        (
+            "mail_not_sent",
+            Advice,
+            "Set up a mail server under Manage, or with `mesto config set mail.transport=smtp mail.smtp_host=HOST mail.from=ADDRESS`.",
+        ),
+        (
+            "no_backup",
+            Advice,
+            "Turn it on with `mesto config set backup.to=PLACE backup.recipient=AGE_KEY`.",
+        ),
+        (
+            "no_fault_tolerance",
+            Advice,
+            "Run three or five voters, and keep them up. `mesto cluster token` and `mesto join` add one.",
+        ),
+        (
+            "metrics_open",
+            Advice,
+            "Name a token file in security.metrics_token_file on every node, and send SIGHUP.",
+        ),
+        (
+            "restored_copy",
+            Advice,
+            "Nothing, if this is a drill. For the real cluster, restore again without --copy.",
+        ),
+        (
+            "old_cluster_alive",
+            Problem,
+            "For a drill, restore with --copy. If this is the real cluster, stop the old one; then wait, or set mail.transport, backup.to and webhooks.enabled again with `mesto config set`.",
+        ),
+    ]
+};
+
+/// The remedies that differ for a cluster of one node, which has no other member to copy from or to wait for.
+pub(super) const SINGLE_NODE_REMEDIES: [(&str, &str); 5] = [
+    (
+        "member_down",
+        "Start the node. If its data is damaged or gone, move the data directory away, and run `mesto restore` with a backup.",
+    ),
+    ("no_majority", "Check this machine's disk and its load."),
+    ("writes_stalled", "Check this machine's disk."),
+    (
+        "data_key",
+        "Put the node's data.key back, from your own copy.",
+    ),
+    (
+        "no_fault_tolerance",
+        "Nothing, if booking may stop while this machine is down. Otherwise add two nodes, with `mesto cluster token` and `mesto join`.",
+    ),
+];
