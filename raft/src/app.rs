@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use mesto_storage::Transaction;
+use mesto_storage::{Transaction, View};
 
 /// When, in replicated terms, a command is decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,6 +29,12 @@ pub trait App: Send + Sync + 'static {
 
     /// Decides one command and returns the encoded reply.
     fn apply(&self, transaction: &mut Transaction, stamp: Stamp, command: &[u8]) -> Vec<u8>;
+
+    /// Whether the state has anything that a person would miss. A cluster without it gives way to one that has.
+    fn has_data(&self, state: &View<'_>) -> bool {
+        let _ = state;
+        true
+    }
 
     /// Adjusts a restored state whose time is set back to `now_ms`.
     fn reset_time(&self, transaction: &mut Transaction, now_ms: u64) {

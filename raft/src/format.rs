@@ -14,3 +14,6 @@ pub(crate) const FAILOVER_FORMAT: u32 = 7;
 
 /// The format from which a backup's header may name the cluster's predecessors. Older builds refuse bytes after the provenance.
 pub(crate) const PREDECESSORS_FORMAT: u32 = 8;
+
+/// The format from which a node takes part in consensus only after a member has reached it at its recorded address.
+pub const CALLBACK_FORMAT: u32 = 9;

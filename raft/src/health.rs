@@ -35,11 +35,13 @@ pub enum ProblemKind {
     NoMajority,
     /// The disk is nearly full.
     DiskLow,
+    /// A copy of a member's machine runs, or has written to the archive.
+    Cloned,
 }
 
 impl ProblemKind {
     /// All kinds, each with its name in logs and metrics.
-    pub const ALL: [(Self, &'static str); 11] = [
+    pub const ALL: [(Self, &'static str); 12] = [
         (Self::Diverged, "diverged"),
         (Self::OtherCluster, "other_cluster"),
         (Self::ClockSkew, "clock_skew"),
@@ -51,6 +53,7 @@ impl ProblemKind {
         (Self::DiskReplaced, "disk_replaced"),
         (Self::NoMajority, "no_majority"),
         (Self::DiskLow, "disk_low"),
+        (Self::Cloned, "cloned"),
     ];
 
     /// Its name in logs and metrics.

@@ -122,9 +122,10 @@ impl Client {
             .await;
         answer.map_err(|error| match error {
             // A peer that cannot be reached, or that refuses us, is tried again after a pause.
-            CallError::Unreachable(_) | CallError::Refused(_) | CallError::NoCluster => {
-                RPCError::Unreachable(Unreachable::new(&error))
-            }
+            CallError::Unreachable(_)
+            | CallError::Refused(_)
+            | CallError::NoCluster
+            | CallError::Unconfirmed => RPCError::Unreachable(Unreachable::new(&error)),
             CallError::Lost(_) => RPCError::Network(NetworkError::new(&error)),
         })
     }

@@ -23,6 +23,7 @@ use tokio::time::Instant;
 mod archive;
 mod bootstrap;
 mod checks;
+pub(crate) mod clones;
 mod control;
 mod divergence;
 mod errors;
@@ -33,6 +34,7 @@ mod inspect;
 mod join;
 mod membership;
 mod monitor;
+mod moving;
 mod other_clusters;
 mod propose;
 mod read;
@@ -108,6 +110,7 @@ pub struct Node {
 /// The state shared by a node's tasks.
 pub(crate) struct Inner {
     pub(crate) raft: Raft<Types, StateMachine>,
+    app: Arc<dyn App>,
     pub(crate) files: Arc<dyn SnapshotFiles>,
     snapshots: Arc<Snapshots>,
     pub(crate) blocking: Blocking,
@@ -129,6 +132,7 @@ pub(crate) struct Inner {
     answers: Mutex<BTreeMap<NodeId, status::Answers>>,
     monitor: monitor::Monitor,
     others: Mutex<other_clusters::OtherClusters>,
+    clones: clones::Clones,
     failover: failover::Failover,
     /// The highest term of a leader that has called this node.
     highest_term: AtomicU64,
@@ -237,6 +241,11 @@ impl Inner {
                 .borrow_watched()
                 .membership_config,
         )
+    }
+
+    /// Whether the cluster has no other member, not even a read-only one.
+    fn is_alone(&self) -> bool {
+        self.membership().nodes().count() == 1
     }
 
     fn leader(&self) -> Option<NodeId> {

@@ -3,6 +3,7 @@
 pub(crate) mod announcement;
 pub(crate) mod client;
 pub mod dns;
+pub(crate) mod incoming_calls;
 pub(crate) mod join;
 pub(crate) mod listener;
 pub(crate) mod messages;

@@ -49,6 +49,20 @@ impl LogSegment {
         self.first + (self.entries.len() as u64 - 1)
     }
 
+    /// The entry at `index` as the log stores it, which is the same on all nodes.
+    #[must_use]
+    pub fn entry(&self, index: u64) -> Option<&[u8]> {
+        let position = usize::try_from(index.checked_sub(self.first)?).ok()?;
+        self.entries.get(position).map(|entry| &entry[..])
+    }
+
+    /// A short hash of `previous` and the entries.
+    #[must_use]
+    pub fn hash_after(&self, previous: u64) -> u64 {
+        let hash = blake3::hash(&codec::encode(&(previous, self.first, &self.entries)));
+        u64::from_be_bytes(*hash.as_bytes().first_chunk().expect("a hash has 32 bytes"))
+    }
+
     /// The index of the first entry that a leader stamped later than `time_ms`.
     pub fn first_after(&self, time_ms: u64) -> io::Result<Option<u64>> {
         let is_later = |entry: &&Entry| match &entry.payload {

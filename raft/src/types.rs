@@ -134,7 +134,7 @@ impl fmt::Display for StorageId {
     }
 }
 
-/// Names a cluster: made at random when it is bootstrapped.
+/// Names a cluster, from its bootstrap or its restore on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ClusterId(pub u128);
 

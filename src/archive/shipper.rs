@@ -414,7 +414,7 @@ impl Shipper {
         };
         let applied = self.applied();
         while self.view.shipped < applied && self.run.is_current() {
-            let segment = self.node.read_segment(self.view.shipped + 1);
+            let segment = self.node.read_segment(self.view.shipped + 1, u64::MAX);
             match segment.context("cannot read the log")? {
                 Some(segment) => {
                     // Two nodes may ship the same entries, in files of different sizes. Neither must replace the other's.

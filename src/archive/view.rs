@@ -150,7 +150,7 @@ impl View {
         // The cluster may have passed the archive's end on another path. Its entries are then later than the file with their indexes.
         if let Some(last) = segments.iter().max_by_key(|segment| segment.last)
             && let Some(own) = node
-                .read_segment(last.first)
+                .read_segment(last.first, u64::MAX)
                 .context("cannot read the log")?
         {
             is_foreign |= own

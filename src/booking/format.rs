@@ -33,6 +33,7 @@
 //! | 8 | staff can undo a check-in and a booking that they have just made |
 //! | 8 | allowances, passes, teams, the next plan and the default plan; the clock change within a booking; charging no-shows |
 //! | 8 | monthly series, and changes of a series; approval, questions, attendees, visitors, public requests and devices |
+//! | 9 | nothing in the domain; members call each other back, and an archive's segments name their hashes |
 
 use std::cell::Cell;
 
@@ -41,7 +42,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// The oldest format that this build reads and decides by.
 pub const OLDEST: u32 = 6;
-pub const NEWEST: u32 = 8;
+pub const NEWEST: u32 = 9;
 
 /// The formats that features need, for code that asks for an upgrade before it builds a command.
 pub mod since {

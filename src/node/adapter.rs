@@ -4,10 +4,10 @@
 //! that was decided on a failed read ever becomes state. A decision or a read that hits a failure stops at that point.
 
 use std::ops::RangeInclusive;
-use std::panic::resume_unwind;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 use mesto_booking::data_key::{self, Lost};
-use mesto_booking::{Instant, Order, Pair, Store, StoreMut};
+use mesto_booking::{Instant, Order, Pair, Store, StoreMut, query};
 use mesto_raft::{App, Stamp};
 use mesto_service::data_keys::DataKeys;
 use mesto_storage::{StorageError, Transaction, View};
@@ -44,6 +44,12 @@ impl App for BookingApp {
             format: stamp.format,
         };
         mesto_booking::apply(&mut Writing(transaction), stamp, command)
+    }
+
+    fn has_data(&self, state: &View<'_>) -> bool {
+        let has_account = || !query::users(&Reading(state), None, 1).items.is_empty();
+        // A state that cannot be read is not empty.
+        catch_unwind(AssertUnwindSafe(has_account)).unwrap_or(true)
     }
 
     fn reset_time(&self, transaction: &mut Transaction, now_ms: u64) {

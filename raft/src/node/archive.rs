@@ -8,9 +8,9 @@ use crate::state_machine::AppliedRecord;
 use crate::types::{StoredLogId, decode_entry};
 
 impl Node {
-    /// The applied entries from index `from` on, or as many as fit into a segment; `None` if the log does not have that entry, or it
-    /// is not applied. It blocks on the disk.
-    pub fn read_segment(&self, from: u64) -> io::Result<Option<LogSegment>> {
+    /// The applied entries from index `from` to `to`, or as many as fit into a segment; `None` if the log does not have the first, or
+    /// it is not applied. It blocks on the disk.
+    pub fn read_segment(&self, from: u64, to: u64) -> io::Result<Option<LogSegment>> {
         let inner = &self.inner;
         let (applied, digest) = inner
             .state
@@ -19,16 +19,16 @@ impl Node {
         let Some(cluster) = inner.peers.identity.cluster().filter(|_| from < end) else {
             return Ok(None);
         };
-        let read = |from, bytes| inner.log.read(from, end, bytes).map_err(io::Error::other);
+        let read = |from, end, bytes| inner.log.read(from, end, bytes).map_err(io::Error::other);
         // Between the installation of a snapshot and the purge, the log may still have entries that were never committed.
-        let Some(record) = read(applied.index, 0)?.pop() else {
+        let Some(record) = read(applied.index, end, 0)?.pop() else {
             return Ok(None);
         };
         let logged = decode_entry(record.index, &record.bytes).map_err(io::Error::other)?;
         if Some(StoredLogId::from(logged.log_id)) != AppliedRecord::decode(&applied)?.log_id {
             return Ok(None);
         }
-        let records = read(from, ENTRIES_MAX_BYTES)?;
+        let records = read(from, end.min(to.saturating_add(1)), ENTRIES_MAX_BYTES)?;
         if records.first().map(|record| record.index) != Some(from) {
             return Ok(None);
         }

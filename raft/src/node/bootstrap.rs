@@ -1,8 +1,9 @@
 //! Bootstrap of a new cluster.
 //!
-//! Bootstrap is explicit and happens once, on one node: it asks every initial member who it is, and refuses if one of
-//! them belongs to a cluster, or if a cluster runs at the addresses that this machine knows. Where two nodes are told to bootstrap at the same moment, at most one of the two clusters
-//! can ever have a quorum, because each disk is admitted to one cluster for good.
+//! Bootstrap is explicit and happens once: it asks every initial member who it is, and refuses if one of them belongs to a cluster, or
+//! if a cluster runs at the addresses that this machine knows. The cluster's id is a hash of its initial members. So nodes that
+//! are told to bootstrap at the same moment make the same cluster, with the same first entry. If their lists differ, at most one of
+//! their clusters can have a quorum, because each disk is admitted to one cluster for good.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,7 +12,10 @@ use futures_util::future::BoxFuture;
 use openraft::errors::RaftError;
 
 use super::errors::broken;
+use super::membership::in_other_cluster;
 use super::{Inner, Node};
+use crate::codec;
+use crate::peer::incoming_calls::Verdict;
 use crate::peer::messages::ControlError;
 use crate::runtime::random_u128;
 use crate::types::{Address, ClusterId, Member, NodeId};
@@ -38,6 +42,7 @@ impl Inner {
         &self,
         initial_members: BTreeMap<NodeId, Address>,
     ) -> Result<String, ControlError> {
+        let _one_at_a_time = self.changing.lock().await;
         let identity = &self.peers.identity;
         let us = identity.party();
         let begun = identity.begun_bootstrap().map_err(|error| broken(&error))?;
@@ -55,13 +60,14 @@ impl Inner {
                 "this node is not among the initial members".to_owned(),
             ));
         }
-        let mut members = BTreeMap::new();
+        let (mut members, mut joined) = (BTreeMap::new(), Vec::new());
         let mut format = *identity.formats.end();
         for (id, address) in initial_members {
             let storage = if id == us.node {
                 us.storage
             } else {
-                let (introduction, build) = self.introduce(id, &address.peer).await?;
+                let (introduction, build) = self.introduce_any(id, &address.peer).await?;
+                joined.extend(introduction.cluster.map(|cluster| (id, cluster)));
                 format = format.min(*build.formats.end());
                 introduction.storage
             };
@@ -72,25 +78,32 @@ impl Inner {
             };
             members.insert(id, member);
         }
-        if let Some(cluster) = self.cluster_in_place(members.len() == 1).await {
+        let id = begun.unwrap_or_else(|| cluster_id(&members));
+        if let Some((node, _)) = joined.iter().find(|(_, cluster)| *cluster != id) {
+            return Err(in_other_cluster(*node));
+        }
+        let in_place = self.cluster_in_place(members.len() == 1).await;
+        if in_place == Some(id) || (identity.cluster().is_some() && !unfinished) {
+            return Err(ControlError::AlreadyInitialized);
+        }
+        if let Some(cluster) = in_place {
             return Err(ControlError::Refused(format!(
                 "this machine was a member of a cluster that still runs ({cluster}), and a second one would book the same desks: stop \
                  this node and run `mesto rejoin`. To begin anew, first stop all nodes of that cluster, or use other addresses"
             )));
         }
         let history = self.history_for(&members);
-        if members.len() == 1 {
-            let renewed = self.renew_probation().await;
-            renewed.map_err(|error| broken(&error))?;
-        }
         let cluster = identity
-            .begin_bootstrap(ClusterId(random_u128()))
+            .begin_bootstrap(id)
             .await
             .map_err(|error| broken(&error))?;
         let learned = self.learn_history(&history).await;
         learned.map_err(|error| broken(&error))?;
         let raised = identity.raise_format(format).await;
         raised.map_err(|error| broken(&error))?;
+        // The other members are empty, and cannot call yet.
+        let incoming = &self.peers.incoming;
+        incoming.conclude(incoming.count(), Verdict::Confirmed);
         self.raft
             .initialize(members)
             .await
@@ -101,4 +114,14 @@ impl Inner {
         tracing::info!(%cluster, "a new cluster was bootstrapped");
         Ok(cluster.to_string())
     }
+}
+
+/// Disk ids are random, so the hash is unique. A single node draws its id, in case its empty disk comes from a machine's image.
+fn cluster_id(members: &BTreeMap<NodeId, Member>) -> ClusterId {
+    if members.len() == 1 {
+        return ClusterId(random_u128());
+    }
+    let hash = blake3::hash(&codec::encode(members));
+    let half = hash.as_bytes().first_chunk().expect("a hash has 32 bytes");
+    ClusterId(u128::from_be_bytes(*half))
 }

@@ -18,7 +18,12 @@ impl Inner {
     pub(super) fn check(&self, clocks: Option<Comparison>) {
         let skew_ms = clocks.map_or(0, |clocks| clocks.skew_ms);
         self.monitor.skew_ms.store(skew_ms, Ordering::Relaxed);
+        if self.is_shut_out() {
+            // Whatever else a clone finds concerns only itself, and the remedies would harm the real cluster.
+            return self.monitor.publish(Vec::from_iter(self.cloned()));
+        }
         let problems = [
+            self.cloned(),
             self.diverged(),
             self.other_cluster(),
             clocks.and_then(|clocks| self.clock_skew(clocks)),
@@ -99,18 +104,18 @@ impl Inner {
         })
     }
 
-    fn address_changed(&self) -> Option<Problem> {
+    pub(super) fn address_changed(&self) -> Option<Problem> {
         let id = self.id();
         let (member, own) = (self.member(id)?, self.monitor.configured.get(&id)?);
         // A node that no peer calls is sent no entries, though it may be up to date until the next write.
-        let is_uncalled = self.membership().nodes().count() > 1
-            && self.monitor.reached_at.lock().elapsed() > self.monitor.grace_period;
+        let is_uncalled =
+            !self.is_alone() && self.peers.incoming.since_last() > self.monitor.grace_period;
         (member.peer != own.peer || member.http != own.http).then(|| Problem {
             kind: ProblemKind::AddressChanged,
             severity: if is_uncalled { Severity::NotReady } else { Severity::Warning },
             message: format!(
                 "this node is configured with peer {} and http {}, but the cluster knows it at peer {} and http {}: \
-                 run `mesto cluster update-node --id {id} --peer {} --http {}`",
+                 if the node has moved, run `mesto cluster update-node --id {id} --peer {} --http {}`. If this machine is a copy, stop it",
                 own.peer, own.http, member.peer, member.http, own.peer, own.http
             ),
         })
@@ -127,10 +132,14 @@ impl Inner {
         (is_stalled && !self.is_out_of_step()).then(|| Problem {
             kind: ProblemKind::WritesStalled,
             severity: Severity::NotReady,
-            message: format!(
-                "node {leader} leads, but no majority stores what it writes: the other nodes are down, catching up, or \
-                 have slow disks"
-            ),
+            message: if self.is_alone() {
+                "this node's disk is too slow to store what it writes".to_owned()
+            } else {
+                format!(
+                    "node {leader} leads, but no majority stores what it writes: the other nodes are down, catching up, or \
+                     have slow disks"
+                )
+            },
         })
     }
 
@@ -185,7 +194,20 @@ impl Inner {
         if self.peers.identity.cluster().is_none() || !self.is_out_of_step() {
             return None;
         }
-        let mut message = "this node reaches no majority, or is far behind it".to_owned();
+        let mut message = if self.is_alone() {
+            "this node does not keep up with its own log: its disk or its processor is too slow"
+        } else {
+            "this node reaches no majority, or is far behind it"
+        }
+        .to_owned();
+        if !self.peers.is_confirmed()
+            && self
+                .membership()
+                .nodes()
+                .any(|(id, _)| self.answers_now(*id))
+        {
+            message.push_str("; other members answer, but cannot call it at its address, so it has moved, is behind a firewall, or is a copy of a machine that is down");
+        }
         for (id, error) in self.silent_members() {
             message.push_str(&format!("; node {id}: {error}"));
         }

@@ -45,16 +45,6 @@ impl Node {
         Box::pin(self.control(ControlRequest::RemoveNode { id }))
     }
 
-    /// Changes the addresses of a member, which must be running at the new ones. Works on any node.
-    pub fn update_node(
-        &self,
-        id: NodeId,
-        peer: Option<String>,
-        http: Option<String>,
-    ) -> BoxFuture<'_, ControlAnswer> {
-        Box::pin(self.control(ControlRequest::UpdateNode { id, peer, http }))
-    }
-
     pub(super) async fn control(&self, request: ControlRequest) -> ControlAnswer {
         let inner = &self.inner;
         if inner.peers.identity.cluster().is_none() {
@@ -78,9 +68,19 @@ impl Node {
 }
 
 impl Inner {
-    async fn control_through(&self, leader: NodeId, request: &ControlRequest) -> ControlAnswer {
+    pub(super) async fn control_through(
+        &self,
+        leader: NodeId,
+        request: &ControlRequest,
+    ) -> ControlAnswer {
         let member = self.member(leader).ok_or(ControlError::NoLeader)?;
-        let call = self.peers.call(
+        // Nobody calls a node that has moved until this request has arrived.
+        let is_move = matches!(request, ControlRequest::UpdateNode { .. });
+        let is_diverged = self.peers.divergence.index_of(leader).is_some();
+        if is_diverged || !(is_move || self.peers.is_confirmed()) {
+            return Err(ControlError::NoLeader);
+        }
+        let call = self.peers.call_unconfirmed(
             Lane::Forward,
             Kind::Control,
             (leader, &member),
@@ -93,9 +93,12 @@ impl Inner {
             Err(CallError::Refused(Refusal::Malformed)) => Err(ControlError::Refused(format!(
                 "node {leader} leads and runs an older build, which cannot do this: upgrade it first"
             ))),
-            Err(CallError::Unreachable(_) | CallError::Refused(_) | CallError::NoCluster) => {
-                Err(ControlError::NoLeader)
-            }
+            Err(
+                CallError::Unreachable(_)
+                | CallError::Refused(_)
+                | CallError::NoCluster
+                | CallError::Unconfirmed,
+            ) => Err(ControlError::NoLeader),
         }
     }
 
@@ -106,6 +109,14 @@ impl Inner {
         request: ControlRequest,
     ) -> ControlAnswer {
         if !self.raft.is_leader() {
+            if let ControlRequest::UpdateNode {
+                id,
+                peer: Some(peer),
+                ..
+            } = &request
+            {
+                self.expect_move(*id, peer).await?;
+            }
             return Err(ControlError::NoLeader);
         }
         let inner = Arc::clone(self);

@@ -4,7 +4,6 @@ use std::sync::atomic::Ordering;
 
 use openraft::async_runtime::watch::WatchReceiver;
 use openraft::raft::AppendEntriesRequest;
-use tokio::time::Instant;
 
 use super::Inner;
 use crate::peer::messages::PeerStatus;
@@ -42,11 +41,13 @@ impl Inner {
 
     /// Refuses a member whose state differs everything but its questions about this node.
     pub(crate) fn admit_call(&self, kind: Kind, from: NodeId) -> Result<(), Refusal> {
-        if kind == Kind::Identify {
+        if kind == Kind::Identify || from == self.id() {
             return Ok(());
         }
-        *self.monitor.reached_at.lock() = Instant::now();
-        if kind != Kind::Status && self.peers.divergence.index_of(from).is_some() {
+        self.peers.incoming.note();
+        if !matches!(kind, Kind::Status | Kind::Callback)
+            && self.peers.divergence.index_of(from).is_some()
+        {
             return Err(Refusal::Diverged);
         }
         Ok(())

@@ -1,9 +1,9 @@
-//! Membership changes on the leader: adding, removing and re-addressing nodes.
+//! Membership changes on the leader: adding and removing nodes.
 //!
 //! Node ids are never used again. A machine whose disk was lost joins under a new id, and the old id is removed: its
 //! old disk may have acknowledged entries that the new one does not have.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use openraft::ChangeMembers;
@@ -72,6 +72,25 @@ impl Inner {
         id: NodeId,
         address: &str,
     ) -> Result<(Introduction, Build), ControlError> {
+        let (introduction, build) = self.introduce_any(id, address).await?;
+        // A node that is in our cluster but is not a member was being added when the leader that began adding it lost
+        // leadership.
+        let ours = self.peers.identity.cluster();
+        if introduction
+            .cluster
+            .is_some_and(|theirs| ours != Some(theirs))
+        {
+            return Err(in_other_cluster(id));
+        }
+        Ok((introduction, build))
+    }
+
+    /// The same, whichever cluster it belongs to.
+    pub(super) async fn introduce_any(
+        &self,
+        id: NodeId,
+        address: &str,
+    ) -> Result<(Introduction, Build), ControlError> {
         let answer = self.peers.identify(id, address, SMALL_TIMEOUT * 4).await;
         let (introduction, report) = answer.map_err(|error| {
             ControlError::Refused(format!("node {id} at {address} does not answer: {error}"))
@@ -80,16 +99,6 @@ impl Inner {
             return Err(ControlError::Refused(format!(
                 "node {} listens at {address}, not {id}",
                 introduction.node
-            )));
-        }
-        // A node that is in our cluster but is not a member was being added when the leader that began adding it lost
-        // leadership.
-        if introduction
-            .cluster
-            .is_some_and(|theirs| self.peers.identity.cluster() != Some(theirs))
-        {
-            return Err(ControlError::Refused(format!(
-                "node {id} belongs to another cluster already"
             )));
         }
         let (build, format) = (Build::of(report.as_ref()), self.peers.identity.format());
@@ -101,49 +110,6 @@ impl Inner {
             )));
         }
         Ok((introduction, build))
-    }
-
-    /// Gives a member other addresses. The same disk must answer at the peer address, so a typing error cannot cost the cluster
-    /// a member.
-    pub(super) async fn change_address(
-        &self,
-        id: NodeId,
-        peer: Option<String>,
-        http: Option<String>,
-    ) -> ControlAnswer {
-        let refuse = |why: String| Err(ControlError::Refused(why));
-        let Some(old) = self.member(id) else {
-            return refuse(format!("node {id} is not a member"));
-        };
-        let new = Member {
-            peer: peer.unwrap_or_else(|| old.peer.clone()),
-            http: http.unwrap_or_else(|| old.http.clone()),
-            storage: old.storage,
-        };
-        if new == old {
-            return Ok(());
-        }
-        let owner = self.membership().nodes().find_map(|(other, member)| {
-            let has_http = new.http != old.http && member.http == new.http;
-            (*other != id && (has_http || member.peer == new.peer)).then_some(*other)
-        });
-        if let Some(owner) = owner {
-            return refuse(format!("that address belongs to node {owner}"));
-        }
-        if !self.progress.record.lock().has_room_for(&new) {
-            return refuse(
-                "the cluster's record of members has no room for these addresses".to_owned(),
-            );
-        }
-        if new.peer != old.peer && self.introduce(id, &new.peer).await?.0.storage != old.storage {
-            return refuse(format!(
-                "the node at {} has another disk than node {id} joined with: add it under a new number",
-                new.peer
-            ));
-        }
-        let change = ChangeMembers::SetNodes(BTreeMap::from([(id, new)]));
-        let changed = self.raft.change_membership(change, true).await;
-        changed.map(drop).map_err(|error| refused(&error))
     }
 
     /// Adds a node. A retry resumes where the last attempt stopped: it waits for a learner and, unless there is a
@@ -359,6 +325,10 @@ impl Inner {
             membership.get_joint_config().len() > 1,
         )
     }
+}
+
+pub(super) fn in_other_cluster(id: NodeId) -> ControlError {
+    ControlError::Refused(format!("node {id} belongs to another cluster already"))
 }
 
 /// Converts an error that occurs after the first of two steps was committed. `NoLeader` becomes `Unknown`, because it

@@ -38,7 +38,6 @@ pub(super) struct Monitor {
     pub(super) backup_problem: Mutex<Option<String>>,
     /// Whether this node leads and cannot commit.
     pub(super) stalled: AtomicBool,
-    pub(super) reached_at: Mutex<Instant>,
     /// When a peer last called it by another disk.
     pub(super) mistaken_at: Mutex<Option<Instant>>,
     /// The free space, while the disk is nearly full.
@@ -66,7 +65,6 @@ impl Monitor {
             configured,
             backup_problem: Mutex::default(),
             stalled: AtomicBool::new(false),
-            reached_at: Mutex::new(Instant::now()),
             mistaken_at: Mutex::new(None),
             low_disk_bytes: Mutex::new(None),
             poll_now: Notify::new(),

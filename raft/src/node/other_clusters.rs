@@ -5,13 +5,14 @@
 //! configuration, and of the predecessors whose place the cluster has taken. A copy at other addresses is nobody's rival.
 //!
 //! A new machine does not know the cluster that has a member at its address. But that cluster calls it, and says so. A caller counts
-//! if it has the secret, if this node has no cluster, or if it is a cluster of one on [`probation`].
+//! if it has the secret. Anybody could say the same, so a caller without it stops only a single node that has no data, or one whose
+//! ancestor it is and at whose addresses it serves.
 
 mod addresses;
 mod asking;
-mod probation;
 mod problems;
 mod rivals;
+mod unfence;
 
 use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
@@ -23,13 +24,14 @@ use tokio::time::Instant;
 
 use self::addresses::{Addresses, Claim};
 use self::asking::Heard;
-pub(super) use self::probation::Probation;
 use self::rivals::{Rival, Turn};
+pub(super) use self::unfence::load_overruled;
+use super::checks::DAY_MS;
 use super::{Inner, Node};
 use crate::admissions::Role;
 use crate::history::{Ancestor, History, MemberList};
 use crate::log_store::MetaError;
-use crate::peer::announcement::{Announcement, Caller, Standing};
+use crate::peer::announcement::{Announcement, Caller, Overruled, Standing};
 use crate::types::{ClusterId, Member, NodeId};
 
 /// The pause between two rounds of questions.
@@ -51,7 +53,9 @@ const MAX_CALLERS: usize = 32;
 /// A node's knowledge of other clusters.
 pub(super) struct OtherClusters {
     history: History,
-    probation: Probation,
+    overruled: Vec<Overruled>,
+    /// Whether this node's state is known to have data.
+    has_data: bool,
     /// The list that an earlier life of this machine has left.
     remembered: Option<MemberList>,
     turn: Turn,
@@ -61,14 +65,15 @@ pub(super) struct OtherClusters {
     answers: BTreeMap<String, Sighting>,
     /// The announcements of callers, by their cluster and node.
     callers: BTreeMap<(ClusterId, NodeId), Sighting>,
-    /// The strongest rival. It stays until this node serves again.
-    rival: Option<ClusterId>,
+    /// The rival that matters most. It stays until this node serves again.
+    rival: Option<Announcement>,
     /// When the last round began.
     asked_at: Instant,
     /// Whether another cluster could take over unnoticed while this process is paused.
     is_exposed: bool,
     ancestor_asked_at: Option<Instant>,
-    ancestor_served_at: Option<Instant>,
+    /// When a cluster last served at the ancestor's addresses, and which.
+    ancestor_served: Option<(Instant, ClusterId)>,
     has_heard_ancestor: bool,
 }
 
@@ -93,11 +98,12 @@ impl Sighting {
 }
 
 impl OtherClusters {
-    pub(super) fn new(history: History, probation: Probation) -> Self {
+    pub(super) fn new(history: History, overruled: Vec<Overruled>) -> Self {
         let now = Instant::now();
         Self {
             history,
-            probation,
+            overruled,
+            has_data: false,
             remembered: None,
             turn: Turn::Asking { since: now },
             listening_since: None,
@@ -107,7 +113,7 @@ impl OtherClusters {
             asked_at: now,
             is_exposed: false,
             ancestor_asked_at: None,
-            ancestor_served_at: None,
+            ancestor_served: None,
             has_heard_ancestor: false,
         }
     }
@@ -121,6 +127,12 @@ impl OtherClusters {
                 .or_insert_with(|| rival.clone());
         }
         rivals.into_values().collect()
+    }
+
+    /// The cluster that has lately served at the ancestor's addresses.
+    fn serving_ancestor(&self) -> Option<ClusterId> {
+        let (at, cluster) = self.ancestor_served?;
+        (at.elapsed() <= ANCESTOR_TIME).then_some(cluster)
     }
 
     fn note_answer(&mut self, node: NodeId, address: &str, heard: Heard) {
@@ -179,11 +191,10 @@ impl Node {
         self.inner.others.lock().history.ancestor.clone()
     }
 
-    /// Whether the ancestor, or another cluster restored from it, has lately served at an address of the ancestor's members. This is
-    /// known after [`Node::check_health`].
+    /// Whether the ancestor, or another cluster restored from it, has lately served at an address of the ancestor's members. A drill
+    /// does not count. This is known after [`Node::check_health`].
     pub fn ancestor_serves(&self) -> bool {
-        let served_at = self.inner.others.lock().ancestor_served_at;
-        served_at.is_some_and(|at| at.elapsed() <= ANCESTOR_TIME)
+        self.inner.others.lock().serving_ancestor().is_some()
     }
 
     /// Whether such a cluster has answered there since this node started, serving or not.
@@ -261,6 +272,34 @@ impl Inner {
         turn.standing(self.is_out_of_step(), self.is_in_step())
     }
 
+    /// Whether this node's own state has data.
+    pub(super) fn has_data(&self) -> bool {
+        if self.others.lock().has_data {
+            return true;
+        }
+        let has_data = self.state.read(|view| self.app.has_data(view));
+        self.others.lock().has_data |= has_data;
+        has_data
+    }
+
+    /// Whether this node has nothing to lose by believing a caller without the secret.
+    fn trusts_callers(&self) -> bool {
+        self.peers.identity.cluster().is_none() || (self.is_alone() && !self.has_data())
+    }
+
+    /// How long this node listens for callers before it serves. Only a new cluster of one may not know the cluster that calls it.
+    fn listen_time(&self) -> Duration {
+        let restored_at_ms = self
+            .history()
+            .and_then(|it| Some(it.ancestor?.restored_at_ms));
+        let is_new = restored_at_ms.is_some_and(|ms| self.monitor.now_ms().abs_diff(ms) < DAY_MS);
+        if self.trusts_callers() || (self.is_alone() && is_new) {
+            LISTEN_TIME
+        } else {
+            Duration::ZERO
+        }
+    }
+
     fn is_in_step(&self) -> bool {
         let has_been_fresh = self.fresh_at.lock().is_some();
         has_been_fresh && !self.is_out_of_step()
@@ -268,13 +307,14 @@ impl Inner {
 
     fn announcement(&self, addresses: &Addresses) -> Option<Announcement> {
         let cluster = self.peers.identity.cluster()?;
-        let mut standing = self.own_standing();
+        let (mut standing, mut has_data) = (self.own_standing(), self.has_data());
         let (mut running, members) = (Vec::new(), self.members());
         for (id, member) in &members {
             let seen = self.seen(*id);
             if *id == self.id() || seen.is_some() {
                 running.push(member);
             }
+            has_data |= seen.as_ref().is_some_and(|seen| seen.has_data);
             standing = standing.max(seen.map_or(Standing::Yielded, |seen| seen.standing));
         }
         // A serving cluster has a majority of its voters, also while this node has not heard from them.
@@ -297,6 +337,8 @@ impl Inner {
                 || (unheard > 0 && addresses.are_most(&Vec::from_iter(members.values()))),
             gives_way: others.turn.gives_way(),
             insists: matches!(others.turn, Turn::Taken { insists: true, .. }),
+            has_data,
+            is_drill: ancestor.is_some_and(|it| it.is_copy),
         })
     }
 
@@ -321,12 +363,15 @@ impl Inner {
         // A question that was meant for another address may have been replayed by the node there.
         let has_secret = has_secret && own.is_some_and(|own| own == caller.to);
         let is_ours = us.cluster() == Some(cluster) || caller.member_disk == Some(us.storage);
-        if is_ours || !(has_secret || self.trusts_callers()) {
+        let is_ancestor = self.is_alone() && self.others.lock().serving_ancestor() == Some(cluster);
+        let is_believed = has_secret || is_ancestor || self.trusts_callers();
+        let (mut others, key) = (self.others.lock(), (cluster, caller.node));
+        // A caller that was believed stays so while it calls. A first account may have been on its way when this node gave way.
+        let is_known = others.callers.contains_key(&key);
+        if is_ours || !(is_believed || is_known) {
             return;
         }
-        let mut others = self.others.lock();
-        let key = (cluster, caller.node);
-        let has_room = others.callers.len() < MAX_CALLERS || others.callers.contains_key(&key);
+        let has_room = is_known || others.callers.len() < MAX_CALLERS;
         // An address that the caller has only inherited may since have gone to an unrelated cluster.
         let is_claimed = caller.member_disk.is_some() || caller.is_reserved;
         if has_room && (is_claimed || !others.history.is_empty()) {
@@ -378,16 +423,8 @@ impl Inner {
             targets.map(|target| async { (&*target, self.ask(target, own.as_ref()).await) });
         let answers = join_all(asked).await;
 
-        let (own, trusts_callers) = (self.announcement(&addresses), self.trusts_callers());
-        let is_called = !self.others.lock().callers.is_empty();
-        if own.is_some()
-            && trusts_callers
-            && is_called
-            && let Err(error) = self.renew_probation().await
-        {
-            tracing::warn!(%error, "cannot record that another cluster claims this address");
-        }
-        let is_alone = self.membership().nodes().count() == 1;
+        let (own, listen_time) = (self.announcement(&addresses), self.listen_time());
+        let is_alone = self.is_alone();
         let is_in_step = self.is_in_step();
         let mut others = self.others.lock();
         if began < others.asked_at || began.elapsed() > PAUSE_TIME {
@@ -405,9 +442,11 @@ impl Inner {
                     .as_ref()
                     .is_some_and(|own| own.cluster == theirs.cluster);
                 let is_relative = !is_own && addresses.is_relative(theirs);
-                others.has_heard_ancestor |= is_relative && target.is_ancestors;
-                if is_relative && target.is_ancestors && theirs.standing == Standing::Serving {
-                    others.ancestor_served_at = Some(Instant::now());
+                if is_relative && target.is_ancestors && !theirs.is_drill {
+                    others.has_heard_ancestor = true;
+                    if theirs.standing == Standing::Serving {
+                        others.ancestor_served = Some((Instant::now(), theirs.cluster));
+                    }
                 }
                 let is_rival = match target.claim {
                     Claim::Own | Claim::Reserved => !is_own,
@@ -435,23 +474,21 @@ impl Inner {
             return;
         };
 
-        let rivals = others.rivals();
+        let rivals = others.rivals().into_iter();
+        let (overruled, rivals): (Vec<_>, Vec<_>) =
+            rivals.partition(|rival| others.is_overruled(&rival.announcement));
         let next = others.turn.next(&own, &rivals, began, is_in_step);
-        let listen_time = if trusts_callers {
-            LISTEN_TIME
-        } else {
-            Duration::ZERO
-        };
         let has_listened =
             (others.listening_since).is_some_and(|since| began >= since + listen_time);
         if has_listened || !matches!(next, Turn::Taken { .. }) {
             others.turn = next;
         }
-        let strongest = rivals
-            .iter()
-            .max_by_key(|rival| rival.announcement.standing);
+        let heeded = rivals.iter().map(|rival| (rival.fences(&own), rival));
+        let strongest = heeded
+            .chain(overruled.iter().map(|rival| (false, rival)))
+            .max_by_key(|(fences, rival)| (*fences, rival.announcement.standing));
         if strongest.is_some() || matches!(others.turn, Turn::Taken { .. }) {
-            others.rival = strongest.map(|rival| rival.announcement.cluster);
+            others.rival = strongest.map(|(_, rival)| rival.announcement.clone());
         }
         others.is_exposed = is_alone && !own.has_most_addresses;
     }

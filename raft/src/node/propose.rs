@@ -161,9 +161,10 @@ impl Inner {
         };
         answer.map_err(|error| match error {
             // Refused and unreachable mean never delivered; only a lost answer leaves doubt.
-            CallError::Unreachable(_) | CallError::Refused(_) | CallError::NoCluster => {
-                Outcome::NotLeader
-            }
+            CallError::Unreachable(_)
+            | CallError::Refused(_)
+            | CallError::NoCluster
+            | CallError::Unconfirmed => Outcome::NotLeader,
             CallError::Lost(_) => Outcome::Unknown,
         })
     }

@@ -194,6 +194,10 @@ impl Receiver {
             Kind::Step => Ok(codec::encode(&node.take_step(read(body)?).await)),
             Kind::Message => Ok(codec::encode(&node.gossip.receive(&read::<Bytes>(body)?))),
             Kind::LeaderCheck => Ok(codec::encode(&node.check_leader(read(body)?).await)),
+            Kind::Callback => {
+                let answers = node.call_back(request.header.from, read(body)?).await;
+                Ok(codec::encode(&answers))
+            }
             Kind::Identify => {
                 let introduction = Introduction {
                     node: self.identity.node,

@@ -11,10 +11,11 @@ use parking_lot::{Mutex, RwLock};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
+use super::clones::{Clones, watch_own_address};
 use super::failover::{Failover, watch_leader};
 use super::join::promote_newcomers;
 use super::monitor::{self, Monitor};
-use super::other_clusters::{OtherClusters, Probation};
+use super::other_clusters::{OtherClusters, load_overruled};
 use super::propose::{answer_all, write_batch};
 use super::receiver::Receiver;
 use super::tasks::{
@@ -84,7 +85,7 @@ impl Node {
             .predecessors
             .lock()
             .clone_from(&history.predecessors);
-        let probation = Probation::load(&log, &history).map_err(std::io::Error::from)?;
+        let overruled = load_overruled(&log).map_err(std::io::Error::from)?;
         let network = Network {
             peers: peers.clone(),
             log: log.clone(),
@@ -122,6 +123,7 @@ impl Node {
 
         let inner = Arc::new(Inner {
             raft,
+            app: parts.app,
             files: Arc::clone(&parts.snapshots),
             snapshots: Arc::clone(&snapshots),
             blocking: parts.blocking,
@@ -139,7 +141,8 @@ impl Node {
             member_since: Mutex::new(Instant::now()),
             answers: Mutex::default(),
             monitor: Monitor::new(parts.id, parts.clock, parts.configured, &parts.tuning),
-            others: Mutex::new(OtherClusters::new(history, probation)),
+            others: Mutex::new(OtherClusters::new(history, overruled)),
+            clones: Clones::new(),
             failover: Failover::new(&parts.tuning),
             highest_term: AtomicU64::new(highest_term),
             changing: tokio::sync::Mutex::default(),
@@ -167,6 +170,7 @@ impl Node {
         tasks.push(tokio::spawn(monitor::run(Arc::clone(&inner))));
         tasks.push(tokio::spawn(watch_leader(Arc::clone(&inner))));
         tasks.push(tokio::spawn(watch_addresses(Arc::clone(&inner))));
+        tasks.push(tokio::spawn(watch_own_address(Arc::clone(&inner))));
         tasks.push(tokio::spawn(finish_raises(Arc::clone(&inner))));
         tasks.push(tokio::spawn(promote_newcomers(Arc::clone(&inner))));
         let heartbeat = Duration::from_millis(parts.tuning.heartbeat_ms);

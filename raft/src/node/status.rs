@@ -66,6 +66,7 @@ pub struct ObservedStatus {
     pub(super) is_refusing: bool,
     pub(super) stalled: bool,
     pub(super) standing: Standing,
+    pub(super) has_data: bool,
 }
 
 impl ObservedStatus {
@@ -85,6 +86,7 @@ impl ObservedStatus {
             digest: status.digest,
             build: Build::of(report.as_ref()),
             is_refusing: report.as_ref().is_some_and(|report| report.refusing),
+            has_data: report.as_ref().is_some_and(|report| report.has_data),
             stalled: report.as_ref().is_some_and(|report| report.stalled),
             notes: report
                 .as_ref()
@@ -222,6 +224,9 @@ impl Inner {
             problem: problem.map(|problem| problem.message),
             standing: Some(self.own_standing()),
             history: self.history(),
+            incarnation: Some(self.clones.incarnation),
+            has_data: self.has_data(),
+            overruled: self.overruled(),
             notes: self.gossip.notes(),
         }
     }
@@ -286,6 +291,11 @@ impl Inner {
             && let Err(error) = self.learn_history(history).await
         {
             tracing::warn!(%error, "cannot store the history of the cluster");
+        }
+        if let Ok((_, Some(report))) = &answer
+            && let Err(error) = self.learn_overruled(&report.overruled).await
+        {
+            tracing::warn!(%error, "cannot store which clusters the operator has overruled");
         }
         let answer = answer.map(|(status, report)| {
             // A process that was paused meanwhile cannot tell when the clock was read.

@@ -51,6 +51,31 @@ pub(crate) struct Announcement {
     pub(crate) gives_way: bool,
     /// Whether it serves on against a cluster of a higher rank, whose claim it cannot check.
     pub(crate) insists: bool,
+    /// See [`App::has_data`](crate::App::has_data). A build that does not say may have some.
+    #[serde(default = "assumed")]
+    pub(crate) has_data: bool,
+    /// Whether it was restored for a drill.
+    #[serde(default)]
+    pub(crate) is_drill: bool,
+}
+
+fn assumed() -> bool {
+    true
+}
+
+impl Announcement {
+    /// Whether its cluster can book.
+    pub(crate) fn serves_data(&self) -> bool {
+        self.standing == Standing::Serving && self.has_data
+    }
+}
+
+/// A rival that no longer fences this cluster, by the operator's decision.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Overruled {
+    pub(crate) cluster: ClusterId,
+    /// Whether that holds also while the rival can book.
+    pub(crate) accepts_double_bookings: bool,
 }
 
 /// The asking node's own announcement. It comes with a question to an address that this node's cluster claims.

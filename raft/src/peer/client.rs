@@ -1,17 +1,22 @@
 //! The client for calls to peers. Its errors say whether a call may have been delivered.
 
+use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use bytes::Bytes;
+use parking_lot::Mutex;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use thiserror::Error;
 use tokio::time::Instant;
 
 use crate::codec;
+use crate::format::CALLBACK_FORMAT;
 use crate::health::divergence::Divergence;
 use crate::identity::Identity;
+use crate::peer::incoming_calls::{IncomingCalls, Verdict};
 use crate::peer::messages::{Introduction, PeerStatus};
 use crate::peer::report::{self, Report};
 use crate::peer::transport::{Lane, Transport, TransportError};
@@ -32,6 +37,9 @@ pub(crate) enum CallError {
     Refused(#[from] Refusal),
     #[error("this node belongs to no cluster yet")]
     NoCluster,
+    /// Not sent, because this process may be a clone.
+    #[error("no member has reached this node at its address yet")]
+    Unconfirmed,
 }
 
 #[derive(Clone)]
@@ -40,6 +48,9 @@ pub(crate) struct Peers {
     pub(crate) keys: Arc<Keyring>,
     pub(crate) transport: Arc<dyn Transport>,
     pub(crate) divergence: Arc<Divergence>,
+    pub(crate) incoming: Arc<IncomingCalls>,
+    /// Addresses at which members are called in place of their recorded ones, each with the end of that.
+    redirects: Arc<Mutex<BTreeMap<NodeId, (String, Instant)>>>,
     removed_at: Arc<OnceLock<Instant>>,
 }
 
@@ -59,8 +70,21 @@ impl Peers {
             keys: Arc::new(Keyring::new(key)),
             transport,
             divergence: Arc::default(),
+            incoming: Arc::default(),
+            redirects: Arc::default(),
             removed_at: Arc::default(),
         }
+    }
+
+    /// Calls a member at another address than its recorded one, for `time`.
+    pub(crate) fn redirect(&self, node: NodeId, address: String, time: Duration) {
+        let end = Instant::now() + time;
+        self.redirects.lock().insert(node, (address, end));
+    }
+
+    /// Whether this process may speak for its node. See [`clones`](crate::node::clones).
+    pub(crate) fn is_confirmed(&self) -> bool {
+        self.identity.format() < CALLBACK_FORMAT || self.incoming.verdict() == Verdict::Confirmed
     }
 
     /// Asks member `to` for `kind` and waits at most `timeout`.
@@ -75,6 +99,22 @@ impl Peers {
         if self.divergence.index_of(to.0).is_some() {
             return Err(Refusal::Diverged.into());
         }
+        if !self.is_confirmed() {
+            return Err(CallError::Unconfirmed);
+        }
+        self.call_unconfirmed(lane, kind, to, request, timeout)
+            .await
+    }
+
+    /// The same, for the few requests that a process may make although it might be a clone.
+    pub(crate) async fn call_unconfirmed<Q: Serialize + Sync, A: DeserializeOwned>(
+        &self,
+        lane: Lane,
+        kind: Kind,
+        to: (NodeId, &Member),
+        request: &Q,
+        timeout: Duration,
+    ) -> Result<A, CallError> {
         let body = codec::encode(request);
         let answer = self
             .send(lane, kind, self.member(to)?, body, timeout)
@@ -111,7 +151,7 @@ impl Peers {
             cluster: None,
             node,
             storage: None,
-            address,
+            address: address.into(),
         };
         let body = report::request();
         let answer = self
@@ -121,12 +161,17 @@ impl Peers {
     }
 
     fn member<'a>(&self, (node, member): (NodeId, &'a Member)) -> Result<Route<'a>, CallError> {
+        let redirects = self.redirects.lock();
+        let address = match redirects.get(&node) {
+            Some((address, end)) if Instant::now() < *end => Cow::Owned(address.clone()),
+            _ => Cow::Borrowed(&*member.peer),
+        };
         Ok(Route {
             from: self.identity.party(),
             cluster: Some(self.identity.cluster().ok_or(CallError::NoCluster)?),
             node,
             storage: Some(member.storage),
-            address: &member.peer,
+            address,
         })
     }
 
@@ -142,7 +187,7 @@ impl Peers {
         let sealed = wire::seal_request(&key, kind, to.cluster, to.from, to.node, to.storage, body);
         let frame = self
             .transport
-            .call(lane, to.address, sealed.frame.clone(), timeout)
+            .call(lane, &to.address, sealed.frame.clone(), timeout)
             .await;
         let frame = frame.map_err(|error| match error {
             TransportError::Unreachable(_) => CallError::Unreachable(error),
@@ -174,5 +219,5 @@ struct Route<'a> {
     cluster: Option<ClusterId>,
     node: NodeId,
     storage: Option<StorageId>,
-    address: &'a str,
+    address: Cow<'a, str>,
 }

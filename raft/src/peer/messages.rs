@@ -168,3 +168,34 @@ pub(crate) struct Witness {
     /// Whether it is fit to stand for election.
     pub(crate) may_stand: bool,
 }
+
+/// A request to be called at one's recorded address.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Callback {
+    /// That address in the sender's membership, and the entry that the membership comes from.
+    pub(crate) peer: String,
+    pub(crate) membership: Option<StoredLogId>,
+    pub(crate) incarnation: u64,
+    /// Whether the sender knows that it is a clone.
+    pub(crate) is_clone: bool,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::codec;
+    use crate::peer::wire::Kind;
+
+    #[test]
+    fn a_callback_has_stable_bytes() {
+        let callback = Callback {
+            peer: "a:1".to_owned(),
+            membership: Some(StoredLogId { term: 2, index: 3 }),
+            incarnation: 4,
+            is_clone: true,
+        };
+        let bytes = codec::encode(&(Kind::Callback, &callback));
+        assert_eq!(bytes, b"\x01\x0d\x03a:1\x01\x02\x03\x04\x01");
+        assert_eq!(codec::decode(&bytes).ok(), Some((Kind::Callback, callback)));
+    }
+}

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::codec;
 use crate::history::History;
-use crate::peer::announcement::Standing;
+use crate::peer::announcement::{Overruled, Standing};
 use crate::types::{FIRST_FORMAT, NodeId};
 
 /// The only version that sends no report.
@@ -63,6 +63,15 @@ pub(crate) struct Report {
     /// The clusters before this one, for members that have joined since.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) history: Option<History>,
+    /// Tells two processes with one disk id apart.
+    #[serde(default)]
+    pub(crate) incarnation: Option<u64>,
+    /// See [`App::has_data`](crate::App::has_data).
+    #[serde(default)]
+    pub(crate) has_data: bool,
+    /// The rivals that the operator has overruled.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) overruled: Vec<Overruled>,
     /// See [`Node::set_notes`](crate::Node::set_notes).
     #[serde(default)]
     pub(crate) notes: String,

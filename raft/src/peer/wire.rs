@@ -145,6 +145,8 @@ pub(crate) enum Kind {
     LeaderCheck,
     /// A message from one member's application to another's.
     Message,
+    /// Asks the receiver to call the sender's recorded address.
+    Callback,
 }
 
 #[derive(Debug, Serialize, Deserialize)]

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
-use mesto_storage::{Engine, LogOptions, MemoryDisk, StateOptions, Transaction};
+use mesto_storage::{Engine, LogOptions, MemoryDisk, Order, StateOptions, Transaction, View};
 use parking_lot::Mutex;
 
 use crate::app::{App, Clock, Stamp};
@@ -39,7 +39,18 @@ pub(crate) const NEW: Register = Register {
     node: 0,
 };
 
+/// The register of a build whose members call each other back.
+pub(crate) const CALLS_BACK: Register = Register {
+    newest_format: crate::CALLBACK_FORMAT,
+    node: 0,
+};
+
 impl App for Register {
+    fn has_data(&self, state: &View<'_>) -> bool {
+        let answers = state.scan(b"answer/", b"answer0", Order::Ascending, 1);
+        !answers.is_ok_and(|it| it.is_empty())
+    }
+
     fn formats(&self) -> RangeInclusive<u32> {
         6..=self.newest_format
     }
@@ -113,6 +124,8 @@ pub(crate) struct TestNetwork {
 pub(crate) struct Endpoint {
     network: Arc<TestNetwork>,
     from: NodeId,
+    /// A node that has moved may check its new address.
+    is_copy: bool,
 }
 
 impl Transport for Endpoint {
@@ -124,7 +137,8 @@ impl Transport for Endpoint {
         timeout: Duration,
     ) -> BoxFuture<'a, Result<Bytes, TransportError>> {
         Box::pin(async move {
-            assert_ne!(address, place(self.from).peer, "no node calls itself");
+            let is_own = address == place(self.from).peer;
+            assert!(self.is_copy || !is_own, "no node calls itself");
             self.network.frames.fetch_add(1, Ordering::SeqCst);
             let lost = || TransportError::Lost(address.to_owned());
             let travel = async {
@@ -199,6 +213,8 @@ pub(crate) struct Cluster {
     pub(crate) app: Register,
     /// The configuration that nodes are started with. One that it does not name is at its [`place`].
     pub(crate) configured: BTreeMap<NodeId, Address>,
+    /// The machines that were copied from others, each with the id of its node.
+    pub(crate) copies: BTreeMap<NodeId, NodeId>,
 }
 
 pub(crate) fn address(id: NodeId) -> String {
@@ -236,6 +252,7 @@ impl Cluster {
             wrap_engine: None,
             app: REGISTER,
             configured: BTreeMap::new(),
+            copies: BTreeMap::new(),
         }
     }
 
@@ -250,6 +267,14 @@ impl Cluster {
     /// Puts an earlier copy in the place of a stopped node's disk.
     pub(crate) fn put_back(&mut self, id: NodeId, copy: MemoryDisk) {
         self.disks.get_mut(&id).expect("it has one").0 = copy;
+    }
+
+    /// Copies the disk of node `id` to a new machine, at another address, and returns that machine's number.
+    pub(crate) fn copy_machine(&mut self, id: NodeId) -> NodeId {
+        let ((disk, storage), machine) = (&self.disks[&id], 10 + id);
+        self.disks.insert(machine, (disk.copy(), *storage));
+        self.copies.insert(machine, id);
+        machine
     }
 
     /// Sets the clock of node `id` that far from the right time.
@@ -308,8 +333,9 @@ impl Cluster {
             Some(wrap_engine) => wrap_engine(id, disk.engine()),
             None => disk.engine(),
         };
+        let node_id = self.copies.get(&id).copied().unwrap_or(id);
         let parts = NodeParts {
-            id,
+            id: node_id,
             storage_id,
             engine,
             snapshots: disk.snapshots(),
@@ -319,6 +345,7 @@ impl Cluster {
             transport: Arc::new(Endpoint {
                 network: Arc::clone(&self.network),
                 from: id,
+                is_copy: node_id != id,
             }),
             key: ClusterKey::from_secret(self.secret),
             configured: self.configured.clone(),

@@ -1,5 +1,6 @@
 //! Tests of whole parts: openraft's own conformance suite, and clusters of nodes in one process on simulated time.
 
+mod clones;
 mod cluster;
 mod conformance;
 mod failover;

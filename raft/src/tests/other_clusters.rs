@@ -18,7 +18,6 @@ use crate::{
 
 const A_WHILE: Duration = Duration::from_secs(12);
 const RESTORED_AT_MS: u64 = 77;
-const DAY_MS: i64 = 86_400_000;
 
 /// Machines 1 to 3 with one cluster and its backup, and spare machines.
 struct Site {
@@ -372,20 +371,56 @@ async fn node_reinitialised_during_a_partition_stops_after_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_new_cluster_asks_at_each_start_for_as_long_as_the_old_one_calls() {
+async fn an_empty_stranger_gives_way_to_the_cluster_that_has_data() {
     let mut site = Site::new(12, false).await;
     site.stop(&[1, 2, 3]).await;
     site.begin_anew(1).await;
-    site.settle().await;
+    assert_eq!(site.settle().await, [1]);
     site.start(&[2, 3]).await;
-    for days in [20, 40] {
-        site.cluster.offset_clock(1, days * DAY_MS);
-        assert_eq!(site.settle().await, [1]);
-    }
-    site.stop(&[1]).await;
     assert_eq!(site.settle().await, [2, 3]);
+    site.stop(&[1]).await;
     site.start(&[1]).await;
     assert_eq!(site.settle().await, [2, 3]);
+    assert_eq!(site.alarm(1), Some(Severity::Refusing));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_rival_that_books_is_overruled_only_by_accepting_double_bookings() {
+    let mut site = Site::new(17, false).await;
+    site.stop(&[1, 2, 3]).await;
+    site.begin_anew(1).await;
+    site.cluster.propose(1, "desk=strange").await;
+    site.start(&[2, 3]).await;
+    assert_eq!(site.settle().await, [1]);
+    let rival = site.cluster.nodes[&1].status().cluster.expect("it has one");
+    let problem = site.cluster.nodes[&2].problem(Severity::Refusing);
+    let command = format!("`mesto cluster unfence --rival {rival} --accept-double-bookings`");
+    assert!(problem.is_some_and(|it| it.message.contains(&command)));
+
+    // Node 3 is down meanwhile, and learns it from node 2.
+    site.stop(&[3]).await;
+    let unfence = |rival: &str, accepts| site.cluster.nodes[&2].unfence(rival.to_owned(), accepts);
+    assert_refused(unfence("another", true).await, "no cluster with that id");
+    assert_refused(unfence(&rival, false).await, "--accept-double-bookings");
+    assert_eq!(unfence(&rival, true).await, Ok(()));
+    site.stop(&[2]).await;
+    site.start(&[2, 3]).await;
+    sleep(A_WHILE).await;
+    assert_eq!(site.ready(), [1, 2, 3]);
+    assert_eq!(site.alarm(3), Some(Severity::Warning));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_drill_at_the_old_address_is_no_sign_of_the_old_cluster() {
+    let mut site = Site::new(18, false).await;
+    site.stop(&[1, 2, 3]).await;
+    site.restore(7, false).await;
+    site.restore(1, true).await;
+    site.start(&[1, 7]).await;
+    sleep(A_WHILE).await;
+    assert_eq!(site.ready(), [1, 7]);
+    let production = &site.cluster.nodes[&7];
+    assert!(!production.ancestor_serves() && !production.has_heard_ancestor());
 }
 
 #[tokio::test(start_paused = true)]
@@ -442,30 +477,25 @@ async fn old_disks_do_not_replace_a_later_cluster_that_has_lost_its_majority() {
     site.start(&[2, 3]).await;
     assert_eq!(site.settle().await, [0; 0]);
     assert_eq!(site.alarm(2), Some(Severity::Refusing));
-    site.stop(&[1]).await;
+    let rival = site.cluster.nodes[&1].status().cluster.expect("it has one");
+    assert_eq!(site.cluster.nodes[&3].unfence(rival, false).await, Ok(()));
     assert_eq!(site.settle().await, [2, 3]);
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_caller_without_the_secret_stops_no_established_cluster() {
-    for has_grown in [false, true] {
-        let mut site = Site::new(13, false).await;
-        site.stop(&[1]).await;
-        site.cluster.cut_from(1, &[2, 3], true);
-        site.begin_anew(1).await;
-        if has_grown {
-            site.secrets.insert(4, site.secrets[&1]);
-            site.start(&[4]).await;
-            sleep(A_WHILE).await;
-            let added = site.cluster.nodes[&1].add_node(4, place(4)).await;
-            added.expect("it is empty");
-        } else {
-            site.cluster.offset_clock(1, 31 * DAY_MS);
-        }
-        site.cluster.cut_from(1, &[2, 3], false);
+async fn a_caller_without_the_secret_stops_no_node_that_has_data() {
+    let mut site = Site::new(13, false).await;
+    site.stop(&[1]).await;
+    site.cluster.cut_from(1, &[2, 3], true);
+    site.begin_anew(1).await;
+    site.cluster.propose(1, "desk=strange").await;
+    site.cluster.cut_from(1, &[2, 3], false);
+    for _ in 0..2 {
         sleep(A_WHILE).await;
-        assert_eq!(site.ready()[..3], [1, 2, 3]);
+        assert_eq!(site.ready(), [1, 2, 3]);
         assert_eq!(site.alarm(2), Some(Severity::Warning));
+        site.stop(&[1]).await;
+        site.start(&[1]).await;
     }
 }
 

@@ -357,7 +357,9 @@ async fn a_new_cluster_keeps_the_format_and_may_have_its_time_set_back() {
 
 /// Everything that node 1 has applied from `from` on.
 fn segment(cluster: &Cluster, from: u64) -> LogSegment {
-    let segment = cluster.nodes[&1].read_segment(from).expect("a sound log");
+    let segment = cluster.nodes[&1]
+        .read_segment(from, u64::MAX)
+        .expect("a sound log");
     segment.expect("the log has it")
 }
 
@@ -432,7 +434,9 @@ async fn entries_stay_in_the_log_until_they_are_shipped_or_too_many() {
     let node = &cluster.nodes[&1];
     let has = async |index| {
         tokio::time::sleep(std::time::Duration::from_secs(1)).await;
-        node.read_segment(index).expect("a sound log").is_some()
+        node.read_segment(index, u64::MAX)
+            .expect("a sound log")
+            .is_some()
     };
     node.hold_log_after(Some(10));
     for number in 0..80 {

@@ -117,10 +117,15 @@ impl Drill {
         ancestor.map(|ancestor| ancestor.cluster)
     }
 
-    /// Whether this node does not serve because of another cluster at its addresses.
+    /// Whether this node does not serve because of another cluster at its addresses, or because it is a clone.
     pub(in crate::node) fn gives_way(&self) -> bool {
         let problem = self.node.problem(Severity::Refusing);
-        problem.is_some_and(|problem| problem.kind == ProblemKind::OtherCluster)
+        problem.is_some_and(|problem| {
+            matches!(
+                problem.kind,
+                ProblemKind::OtherCluster | ProblemKind::Cloned
+            )
+        })
     }
 
     /// Whether this is a restored cluster that does not know yet whether it is alone.

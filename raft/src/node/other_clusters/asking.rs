@@ -5,6 +5,7 @@ use bytes::Bytes;
 use super::addresses::{Claim, Target};
 use crate::node::{Inner, SMALL_TIMEOUT};
 use crate::peer::announcement::{self, Announcement, Caller, Standing};
+use crate::peer::dns;
 use crate::peer::transport::NoAnnouncement;
 use crate::restore::INDEX_LEAP;
 use crate::types::ClusterId;
@@ -30,6 +31,8 @@ pub(super) fn without_claim(cluster: ClusterId) -> Announcement {
         has_most_addresses: false,
         gives_way: true,
         insists: false,
+        has_data: false,
+        is_drill: false,
     }
 }
 
@@ -51,6 +54,13 @@ impl Inner {
             Err(NoAnnouncement::Silent) => return Heard::Silence,
             Err(NoAnnouncement::Unsupported) => self.ask_older_build(target).await,
         };
+        // The last address of a name that no longer resolves may have gone to an unrelated cluster. A known rival stays one.
+        let is_known = |theirs: &Announcement| {
+            let others = self.others.lock();
+            let known = others.answers.get(&target.peer);
+            known.is_some_and(|it| it.rival.announcement.cluster == theirs.cluster)
+        };
+        let announced = announced.filter(|it| !dns::has_failed(&target.peer) || is_known(it));
         announced.map_or(Heard::Nothing, Heard::Cluster)
     }
 
@@ -79,6 +89,7 @@ impl Inner {
             gives_way: false,
             // Such a build may never look at this node.
             insists: true,
+            has_data: true,
             ..without_claim(cluster.or(is_other.then_some(UNKNOWN_CLUSTER))?)
         })
     }

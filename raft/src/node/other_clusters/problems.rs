@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::asking::UNKNOWN_CLUSTER;
 use super::rivals::Turn;
 use crate::health::{Problem, ProblemKind, Severity};
 use crate::node::Inner;
@@ -38,7 +37,8 @@ impl Inner {
     fn rival(&self) -> Option<Problem> {
         let is_out_of_step = self.is_out_of_step();
         let others = self.others.lock();
-        let cluster = others.rival?;
+        let theirs = others.rival.as_ref()?;
+        let cluster = theirs.cluster;
         let is_theirs = |it: &&super::Sighting| it.rival.announcement.cluster == cluster;
         let answers = others.answers.values().filter(is_theirs);
         let nodes: BTreeSet<NodeId> = answers.map(|it| it.node).collect();
@@ -47,27 +47,48 @@ impl Inner {
         } else {
             format!("answers at the address of {}", name_nodes(&nodes))
         };
+        let stop_other = "Stop the other cluster's nodes, and run `mesto rejoin` on their machines";
         let (severity, verdict) = match others.turn {
-            Turn::Asking { .. } | Turn::GivingWay { .. } => (
+            Turn::Asking { .. } => (
                 Severity::Refusing,
-                "both would book the same desks, so this node does not serve",
+                format!("this node serves as soon as that one has given way. {stop_other}"),
             ),
+            Turn::GivingWay { .. } => {
+                let flag = if theirs.serves_data() {
+                    " --accept-double-bookings"
+                } else {
+                    ""
+                };
+                let verdict = format!(
+                    "both would book the same desks, so this node does not serve. To keep the other cluster, stop this node and \
+                     run `mesto rejoin`, or empty its directory and use `mesto cluster add-node`. To keep this \
+                     one, stop the other; if you cannot, run \
+                     `mesto cluster unfence --rival {cluster}{flag}` on this machine"
+                );
+                (Severity::Refusing, verdict)
+            }
             Turn::Taken { .. } if others.is_outdated() => return None,
             Turn::Taken { .. } if is_out_of_step => (
                 Severity::Warning,
-                "this node's own cluster has no majority, so the other may be the one in use",
+                "this node's own cluster has no majority, so the other may be the one in use. Decide which cluster to keep, stop \
+                 the other's nodes, and run `mesto rejoin` on their machines"
+                    .to_owned(),
             ),
-            Turn::Taken { .. } => (Severity::Warning, "this cluster serves on"),
+            Turn::Taken { .. } if theirs.serves_data() && !theirs.gives_way => (
+                Severity::Warning,
+                format!("both serve, and can book the same desks. {stop_other}"),
+            ),
+            Turn::Taken { .. } => (
+                Severity::Warning,
+                format!("this cluster serves on. {stop_other}"),
+            ),
         };
-        let name = match cluster {
-            UNKNOWN_CLUSTER => "of an older version".to_owned(),
-            cluster => cluster.to_string(),
+        let contents = if theirs.has_data {
+            ""
+        } else {
+            ", which shows no account,"
         };
-        let message = format!(
-            "another cluster ({name}) {place}: {verdict}. Decide which cluster to keep, and stop all nodes of the other. Then run \
-             `mesto rejoin` on their machines, or empty their directories and use `mesto cluster add-node`. If those machines are \
-             gone for good, restart this node"
-        );
+        let message = format!("another cluster ({cluster}){contents} {place}: {verdict}");
         Some(problem(severity, message))
     }
 
@@ -75,7 +96,7 @@ impl Inner {
     fn removed_majority(&self) -> Option<Problem> {
         let (removed_at, fresh_at) = (self.peers.removed_at()?, (*self.fresh_at.lock())?);
         let message = "this node was removed from its cluster, but has a majority with other removed nodes: both would book the same \
-                       desks, so it does not serve. Stop it, and run `mesto rejoin`";
+                       desks, so it does not serve. Stop it, and run `mesto rejoin`. If that cluster is gone for good, run `mesto recover`";
         (fresh_at > removed_at + REMOVAL_TIME)
             .then(|| problem(Severity::Refusing, message.to_owned()))
     }

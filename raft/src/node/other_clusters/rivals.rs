@@ -1,7 +1,12 @@
 //! Decides which of several clusters at the same addresses serves.
 //!
-//! All nodes rank the clusters in one order. One that serves comes first. Of the others, the one that was used last comes first, even
-//! without a majority, so that old disks do not bring back old bookings. Then the addresses that they hold decide, and then the id.
+//! All nodes rank the clusters in one order:
+//!
+//! 1. One with data comes before an empty one, and a real one before a drill.
+//! 2. One that serves comes before one that does not.
+//! 3. Of those that do not serve, the one that was used last comes first, so that old disks do not bring back old bookings. Of those
+//!    that serve, the one with most addresses does.
+//!
 //! A node of a cluster that is outranked gives way. A node that starts, or has given way, first announces that
 //! it wants to serve, then asks, and serves only when every rival has given way. Of two that do so at once, at least one sees the other.
 //!
@@ -48,13 +53,23 @@ impl Rival {
 
     fn outranks(&self, own: &Announcement) -> bool {
         let theirs = &self.announcement;
-        rank(theirs) > rank(own) || (theirs.insists && theirs.standing == Standing::Serving)
+        let insists = theirs.insists && theirs.standing == Standing::Serving;
+        rank(theirs) > rank(own) || (insists && worth(theirs) >= worth(own))
     }
 
     fn may_stop(&self, own: &Announcement) -> bool {
         let is_protected = own.has_most_addresses || (own.nodes > 1 && self.addresses <= 1);
         own.standing < Standing::Serving || self.is_trusted || !is_protected
     }
+
+    /// Whether this node must give way to it.
+    pub(super) fn fences(&self, own: &Announcement) -> bool {
+        self.outranks(own) && self.may_stop(own)
+    }
+}
+
+fn worth(of: &Announcement) -> (bool, bool) {
+    (of.has_data, of.has_data && !of.is_drill)
 }
 
 fn rank(of: &Announcement) -> impl Ord + use<> {
@@ -71,7 +86,7 @@ fn rank(of: &Announcement) -> impl Ord + use<> {
         Standing::Starting | Standing::Stalled => (1, of.used_at_ms),
         Standing::Yielded => (0, of.used_at_ms),
     };
-    (claim, of.standing, addresses, of.cluster)
+    (worth(of), claim, of.standing, addresses, of.cluster)
 }
 
 /// Whether a node may serve, as far as other clusters are concerned.
@@ -114,9 +129,8 @@ impl Turn {
         began: Instant,
         is_in_step: bool,
     ) -> Self {
-        let mut stronger = rivals.iter().filter(|rival| rival.outranks(own)).peekable();
-        let insists = stronger.peek().is_some();
-        let must_stop = stronger.any(|rival| rival.may_stop(own));
+        let insists = rivals.iter().any(|rival| rival.outranks(own));
+        let must_stop = rivals.iter().any(|rival| rival.fences(own));
         let taken = |left: u32| Self::Taken {
             rounds_left: if is_in_step { SERVING_ROUNDS } else { left },
             insists,
@@ -159,6 +173,8 @@ mod tests {
             has_most_addresses,
             gives_way: false,
             insists: false,
+            has_data: true,
+            is_drill: false,
         }
     }
 

@@ -1,0 +1,127 @@
+//! Moving a member to other addresses (`update-node`).
+//!
+//! A process that has moved is silent until a member calls it, as a [clone](super::clones) is. If the others need it for a majority,
+//! there is no leader to record its address. So each member that is told of the move calls the new address for a while.
+
+use std::collections::BTreeMap;
+
+use futures_util::future::{BoxFuture, join_all};
+use openraft::ChangeMembers;
+
+use super::errors::refused;
+use super::membership::MEMBERSHIP_TIMEOUT;
+use super::{Inner, Node, SMALL_TIMEOUT};
+use crate::format::CALLBACK_FORMAT;
+use crate::peer::messages::{ControlAnswer, ControlError, ControlRequest};
+use crate::types::{Member, NodeId};
+
+impl Node {
+    /// Changes the addresses of a member, which must be running at the new ones. Works on any node.
+    pub fn update_node(
+        &self,
+        id: NodeId,
+        peer: Option<String>,
+        http: Option<String>,
+    ) -> BoxFuture<'_, ControlAnswer> {
+        Box::pin(async move {
+            let (inner, request) = (&self.inner, ControlRequest::UpdateNode { id, peer, http });
+            if inner.is_out_of_step() {
+                let tell = async |member: NodeId| {
+                    if member == inner.id() {
+                        return inner.control_as_leader(request.clone()).await;
+                    }
+                    // A member that is silent must not hold the others up.
+                    let told = inner.control_through(member, &request);
+                    let told = tokio::time::timeout(6 * SMALL_TIMEOUT, told).await;
+                    told.unwrap_or(Err(ControlError::Unknown))
+                };
+                let answers = join_all(inner.membership().nodes().map(|(id, _)| tell(*id))).await;
+                let is_final =
+                    |it: &ControlAnswer| matches!(it, Ok(()) | Err(ControlError::Refused(_)));
+                if let Some(answer) = answers.into_iter().find(is_final) {
+                    return answer;
+                }
+            }
+            self.control(request).await
+        })
+    }
+}
+
+impl Inner {
+    /// Has this node, which knows no leader, call a member at its new address until the move can be recorded.
+    pub(super) async fn expect_move(&self, id: NodeId, peer: &str) -> ControlAnswer {
+        let is_needed = self.peers.identity.format() >= CALLBACK_FORMAT && self.is_out_of_step();
+        let old = self.member(id).filter(|old| old.peer != peer);
+        if let Some(old) = old.filter(|_| is_needed && id != self.id()) {
+            self.check_moved(id, &old, peer).await?;
+            self.peers.redirect(id, peer.to_owned(), MEMBERSHIP_TIMEOUT);
+            self.monitor.poll_now.notify_one();
+        }
+        Ok(())
+    }
+
+    /// The member's disk must answer at `peer`, so that a typing error cannot cost the cluster a member. And it must have left its old
+    /// address, so that a copy cannot replace its running original.
+    async fn check_moved(&self, id: NodeId, old: &Member, peer: &str) -> ControlAnswer {
+        let refuse = |why: String| Err(ControlError::Refused(why));
+        if self.introduce(id, peer).await?.0.storage != old.storage {
+            return refuse(format!(
+                "the node at {peer} has another disk than node {id} joined with: add it under a new number"
+            ));
+        }
+        let process_at = async |address: &str| {
+            let (found, report) = self.peers.identify(id, address, SMALL_TIMEOUT).await.ok()?;
+            (found.storage == old.storage).then(|| report?.incarnation)
+        };
+        // One process may answer at both, as when an address is replaced by its name.
+        if let Some(original) = process_at(&old.peer).await
+            && Some(original) != process_at(peer).await
+        {
+            return refuse(format!(
+                "node {id} still runs at {}, so the process at {peer} is a copy of it, and may lack bookings. To move the node, \
+                 stop it, and copy its directory then",
+                old.peer
+            ));
+        }
+        Ok(())
+    }
+
+    /// Records a member's new addresses.
+    pub(super) async fn change_address(
+        &self,
+        id: NodeId,
+        peer: Option<String>,
+        http: Option<String>,
+    ) -> ControlAnswer {
+        let refuse = |why: String| Err(ControlError::Refused(why));
+        let Some(old) = self.member(id) else {
+            return refuse(format!("node {id} is not a member"));
+        };
+        let new = Member {
+            peer: peer.unwrap_or_else(|| old.peer.clone()),
+            http: http.unwrap_or_else(|| old.http.clone()),
+            storage: old.storage,
+        };
+        if new == old {
+            return Ok(());
+        }
+        let owner = self.membership().nodes().find_map(|(other, member)| {
+            let has_http = new.http != old.http && member.http == new.http;
+            (*other != id && (has_http || member.peer == new.peer)).then_some(*other)
+        });
+        if let Some(owner) = owner {
+            return refuse(format!("that address belongs to node {owner}"));
+        }
+        if !self.progress.record.lock().has_room_for(&new) {
+            return refuse(
+                "the cluster's record of members has no room for these addresses".to_owned(),
+            );
+        }
+        if new.peer != old.peer {
+            self.check_moved(id, &old, &new.peer).await?;
+        }
+        let change = ChangeMembers::SetNodes(BTreeMap::from([(id, new)]));
+        let changed = self.raft.change_membership(change, true).await;
+        changed.map(drop).map_err(|error| refused(&error))
+    }
+}

@@ -1,0 +1,103 @@
+//! The operator's way out of fencing: a cluster overrules one rival, and serves beside it.
+//!
+//! The decision is log metadata that members pass on in their reports, so it needs neither a majority nor a format.
+
+use futures_util::future::BoxFuture;
+use mesto_storage::Log;
+
+use super::OtherClusters;
+use crate::log_store::{MetaError, get_meta, put_meta};
+use crate::node::errors::broken;
+use crate::node::{Inner, Node};
+use crate::peer::announcement::{Announcement, Overruled};
+use crate::peer::messages::{ControlAnswer, ControlError};
+
+const OVERRULED_META: &str = "overruled";
+/// How many decisions are kept, so that they fit one metadata value.
+const MAX_OVERRULED: usize = 64;
+
+pub(in crate::node) fn load_overruled(log: &Log) -> Result<Vec<Overruled>, MetaError> {
+    Ok(get_meta(log, OVERRULED_META)?.unwrap_or_default())
+}
+
+impl OtherClusters {
+    pub(super) fn is_overruled(&self, rival: &Announcement) -> bool {
+        let mut decisions = self.overruled.iter();
+        decisions.any(|it| {
+            it.cluster == rival.cluster && (it.accepts_double_bookings || !rival.serves_data())
+        })
+    }
+}
+
+impl Node {
+    /// Lets this cluster serve although the cluster with the id `rival` outranks it. While the rival can book, that needs
+    /// `accepts_double_bookings`. Works on any node that sees the rival, also without a majority.
+    pub fn unfence(
+        &self,
+        rival: String,
+        accepts_double_bookings: bool,
+    ) -> BoxFuture<'_, ControlAnswer> {
+        Box::pin(async move {
+            let inner = &self.inner;
+            if inner.peers.identity.cluster().is_none() {
+                return Err(ControlError::NotInitialized);
+            }
+            let refuse = |why: String| Err(ControlError::Refused(why));
+            let rivals = inner.others.lock().rivals().into_iter();
+            let mut rivals = rivals.map(|it| it.announcement);
+            let Some(theirs) = rivals.find(|it| it.cluster.to_string() == rival) else {
+                return refuse(
+                    "no cluster with that id is at this one's addresses; `mesto doctor` names the rival, if there is one".to_owned(),
+                );
+            };
+            if theirs.serves_data() && !accepts_double_bookings {
+                return refuse(format!(
+                    "the cluster {rival} serves and has accounts, or did when it last answered, so both could book the same desks. \
+                     Stop it, or give --accept-double-bookings"
+                ));
+            }
+            let decision = Overruled {
+                cluster: theirs.cluster,
+                accepts_double_bookings,
+            };
+            let stored = inner.learn_overruled(&[decision]).await;
+            stored.map_err(|error| broken(&error))?;
+            if !inner.overruled().contains(&decision) {
+                return refuse(format!(
+                    "{MAX_OVERRULED} clusters are overruled already: stop the rival instead"
+                ));
+            }
+            Ok(())
+        })
+    }
+}
+
+impl Inner {
+    pub(in crate::node) fn overruled(&self) -> Vec<Overruled> {
+        self.others.lock().overruled.clone()
+    }
+
+    /// Stores the decisions that this node does not have.
+    pub(in crate::node) async fn learn_overruled(
+        &self,
+        new: &[Overruled],
+    ) -> Result<(), MetaError> {
+        let all = {
+            let known = &mut self.others.lock().overruled;
+            let count = known.len();
+            for decision in new {
+                if !known.contains(decision) && known.len() < MAX_OVERRULED {
+                    let (cluster, accepts_double_bookings) =
+                        (decision.cluster, decision.accepts_double_bookings);
+                    tracing::warn!(%cluster, accepts_double_bookings, "the operator has overruled another cluster");
+                    known.push(*decision);
+                }
+            }
+            if known.len() == count {
+                return Ok(());
+            }
+            known.clone()
+        };
+        put_meta(&self.log, OVERRULED_META, &all).await
+    }
+}
