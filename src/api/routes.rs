@@ -103,7 +103,7 @@ fn table() -> Vec<Operation> {
         reports::audit { list, prove }
         // Operators.
         cluster { show, init, transfer_leader, snapshot, upgrade }
-        cluster { add_node, remove_node, update_node }
+        cluster { add_node, remove_node, update_node, unfence }
         cluster::doctor { show }
         cluster::config { show, change, adopt, test_email }
         cluster::backup { take }

@@ -6,14 +6,15 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail};
 use clap::{Args, Subcommand};
 use mesto_api::cluster::join_tokens::{DEFAULT_TTL_S, MAX_TTL_S};
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::client::{ClientError, new_key, root_cause};
-use super::{Client, ClusterArgs, Method, rotate, say, status, upgrade};
+use super::bootstrap::bootstrap;
+use super::client::{ClientError, root_cause};
+use super::{Client, ClusterArgs, Method, rotate, say, status, unfence, upgrade};
 use crate::config::{Address, create_secret_file};
 
 /// How often a waiting command looks again.
-const POLL: Duration = Duration::from_millis(100);
+pub(super) const POLL: Duration = Duration::from_millis(100);
 /// How long a new node may take to get the state.
 const JOIN_TIMEOUT: Duration = Duration::from_secs(30 * 60);
 
@@ -45,6 +46,11 @@ pub(super) enum ClusterCommand {
     RemoveNode(RemoveNodeArgs),
     /// Change the addresses of a node; it must be running at the new ones, with its data
     UpdateNode(UpdateNodeArgs),
+    /// Serve although another cluster at the same addresses outranks this one
+    ///
+    /// Run it on a machine of the cluster that you want to keep; `mesto doctor` there prints the whole command. It needs no
+    /// majority. If you can, stop the other cluster instead.
+    Unfence(unfence::UnfenceArgs),
     /// Finish an upgrade: raise the format to the highest that every member can run
     ///
     /// Refused while a member is down or has an older build. Afterwards older builds no longer start
@@ -63,7 +69,7 @@ pub(super) struct SecretsArgs {
 
 #[derive(Debug, Args)]
 pub(super) struct InitArgs {
-    /// Succeed without doing anything if any of the nodes belongs to a cluster already
+    /// Succeed without doing anything if any of the nodes belongs to a cluster already, and fail if one has lost its data
     #[arg(long)]
     if_needed: bool,
     #[command(flatten)]
@@ -180,6 +186,7 @@ pub(super) async fn run(command: ClusterCommand) -> anyhow::Result<ExitCode> {
         ClusterCommand::AddNode(args) => add_node(&args).await?,
         ClusterCommand::RemoveNode(args) => remove_node(&args).await?,
         ClusterCommand::UpdateNode(args) => update_node(&args).await?,
+        ClusterCommand::Unfence(args) => unfence::run(&args).await?,
         ClusterCommand::Upgrade(args) => upgrade::run(&args.client()?).await?,
         ClusterCommand::Rotate(command) => rotate::run(command).await?,
     }
@@ -211,64 +218,6 @@ async fn init(args: &InitArgs) -> anyhow::Result<()> {
     let timeout = Duration::from_secs(args.cluster.timeout_s);
     say(&bootstrap(&args.cluster.client()?, timeout, args.if_needed).await?);
     Ok(())
-}
-
-/// Bootstraps a cluster, and returns a line that reports the result.
-///
-/// Bootstraps a cluster only if none exists. Every node is queried first, and an unreachable node blocks the bootstrap because
-/// it might belong to a cluster.
-pub(super) async fn bootstrap(
-    client: &Client,
-    timeout: Duration,
-    if_needed: bool,
-) -> anyhow::Result<String> {
-    let deadline = Instant::now() + timeout;
-    for node in client.nodes() {
-        let view = view_of(client, node, deadline).await?;
-        let Some(id) = view["cluster"].as_str() else {
-            continue;
-        };
-        if if_needed {
-            return Ok(format!("{node} belongs to the cluster {id} already"));
-        }
-        bail!("{node} belongs to the cluster {id} already; nothing was changed");
-    }
-    let first = client
-        .nodes()
-        .first()
-        .context("the configuration names no node")?
-        .clone();
-    let path = "/api/v1/cluster/init";
-    let answer = client
-        .clone()
-        .only(first)
-        .expect(Method::POST, path, Some(&json!({})))
-        .await?;
-    Ok(format!(
-        "the cluster {} is initialized",
-        answer["cluster_id"].as_str().unwrap_or("(without an id)")
-    ))
-}
-
-/// Fetches one node's own view, waiting until its process responds.
-async fn view_of(client: &Client, node: &Address, deadline: Instant) -> anyhow::Result<Value> {
-    loop {
-        let failure = match client
-            .try_once(node, Method::GET, status::VIEW_PATH, None, &new_key())
-            .await
-        {
-            Ok(answer) if answer.is_success() => return Ok(answer.body),
-            Ok(answer) if !answer.is_retryable() => {
-                return Err(answer.refused(&Method::GET, status::VIEW_PATH).into());
-            }
-            Ok(answer) => format!("it answered {}", answer.problem()),
-            Err(error) => root_cause(&error),
-        };
-        if Instant::now() >= deadline {
-            bail!("node {node} must be running, but cannot be reached: {failure}");
-        }
-        tokio::time::sleep(POLL).await;
-    }
 }
 
 async fn wait(args: &WaitArgs) -> anyhow::Result<()> {

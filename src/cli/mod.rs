@@ -11,6 +11,7 @@
 
 mod admin;
 mod backup;
+mod bootstrap;
 mod check_config;
 mod client;
 mod cluster;
@@ -36,6 +37,7 @@ mod status;
 #[cfg(test)]
 mod tests;
 mod tls_flags;
+mod unfence;
 mod upgrade;
 mod verify;
 

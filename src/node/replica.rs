@@ -294,6 +294,15 @@ impl Control for ClusterReplica {
         async move { updated.await.map_err(control_error) }.boxed()
     }
 
+    fn unfence(
+        &self,
+        rival: String,
+        accepts_double_bookings: bool,
+    ) -> BoxFuture<'_, Result<(), ControlError>> {
+        let unfenced = self.node.unfence(rival, accepts_double_bookings);
+        async move { unfenced.await.map_err(control_error) }.boxed()
+    }
+
     fn new_data_key(&self) -> BoxFuture<'_, Result<DataKeyId, ControlError>> {
         async move {
             data_key::distribute_new(&self.node)

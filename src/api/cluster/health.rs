@@ -107,13 +107,14 @@ fn without_addresses(text: &str) -> String {
     words.collect::<Vec<_>>().join(" ")
 }
 
-/// Refuses a client's request while this node's responses could be wrong. An operator may still ask for this node's own view and data.
+/// Refuses a client's request while this node's responses could be wrong. An operator may still ask for this node's own view and data, and
+/// end its fencing.
 pub(crate) fn check_serving(app: &App, uri: &Uri) -> Result<(), Problem> {
     let Some(kind) = app.service.replica().refuses_clients() else {
         return Ok(());
     };
     let is_allowed = match uri.path() {
-        "/api/v1/cluster" | "/api/v1/cluster/doctor" => true,
+        "/api/v1/cluster" | "/api/v1/cluster/doctor" | "/api/v1/cluster/unfence" => true,
         "/api/v1/cluster/backup" => uri.query() == Some("consistency=local"),
         path => is_probe(path) || path.starts_with("/assets/"),
     };

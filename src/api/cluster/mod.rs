@@ -22,7 +22,7 @@ use utoipa::ToSchema;
 
 use crate::{
     App,
-    extract::{Administrator, Json, NoBody, NoParameters, PathText, Query, id_in_path},
+    extract::{Administrator, Json, NoBody, NoParameters, Operator, PathText, Query, id_in_path},
     problem::{Code, Problem},
     response::JsonResponse,
 };
@@ -65,6 +65,17 @@ pub struct NodeChange {
     #[serde(default)]
     #[schema(example = "127.0.0.1:8204")]
     pub peer: Option<String>,
+}
+
+/// The rival to overrule.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct Unfence {
+    /// The id of the other cluster, which the problem `other_cluster` names.
+    pub rival: String,
+    /// Needed while the rival serves and has accounts.
+    #[serde(default)]
+    pub accept_double_bookings: bool,
 }
 
 /// The result of an upgrade.
@@ -232,6 +243,29 @@ pub(super) async fn update_node(
     let NodeChange { http, peer } = request.value;
     check_addresses(http.as_deref(), peer.as_deref())?;
     control(&app)?.update_node(id, http, peer).await?;
+    Ok(respond(&app, Confirmation { done: true }))
+}
+
+/// End fencing
+///
+/// Lets this cluster serve although another one at its addresses outranks it. It needs the operator token but no majority, and the
+/// other members learn it from this node. The problem `other_cluster` stays for as long as the rival runs.
+#[utoipa::path(post, path = "/api/v1/cluster/unfence", tag = "cluster", operation_id = "unfence_cluster", request_body = Unfence, responses(
+    (status = 200, description = "The rival no longer fences this cluster", body = Confirmation),
+    (status = 409, description = "`cluster_refused`: there is no such rival, or it can book"),
+))]
+pub(super) async fn unfence(
+    State(app): State<Arc<App>>,
+    _: Operator,
+    request: Json<Unfence>,
+) -> Result<JsonResponse<Confirmation>, Problem> {
+    let Unfence {
+        rival,
+        accept_double_bookings,
+    } = request.value;
+    control(&app)?
+        .unfence(rival, accept_double_bookings)
+        .await?;
     Ok(respond(&app, Confirmation { done: true }))
 }
 

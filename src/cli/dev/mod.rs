@@ -16,6 +16,7 @@ use serde_json::json;
 
 use self::directory::Directory;
 use self::nodes::{Nodes, RESTART_DELAY};
+use super::bootstrap::bootstrap;
 use super::{Client, Method, cluster, demo, output::print_error, say, upgrade};
 use crate::build_info::unoptimised_warning;
 use crate::config::{Address, Config, MAX_NODES};
@@ -90,7 +91,7 @@ async fn serve(directory: &Directory, nodes: &mut Nodes<'_>, large: bool) -> any
 
 /// Brings the running nodes to a cluster that serves. Returns whether that has the example accounts.
 async fn prepare(client: &Client, config: &Config, large: bool) -> anyhow::Result<bool> {
-    cluster::bootstrap(client, START_TIMEOUT, true).await?;
+    bootstrap(client, START_TIMEOUT, true).await?;
     cluster::await_probe(client, "/readyz", START_TIMEOUT).await?;
     // The directory may be from an older build.
     client

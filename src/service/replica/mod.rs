@@ -127,6 +127,13 @@ pub trait Control: Send + Sync + 'static {
         peer: Option<String>,
     ) -> BoxFuture<'_, Result<(), ControlError>>;
 
+    /// Lets this cluster serve although the cluster with the id `rival` outranks it.
+    fn unfence(
+        &self,
+        rival: String,
+        accepts_double_bookings: bool,
+    ) -> BoxFuture<'_, Result<(), ControlError>>;
+
     /// Makes a data key, and has every member store it durably. Refused, naming the member, if one does not.
     fn new_data_key(&self) -> BoxFuture<'_, Result<DataKeyId, ControlError>>;
 

@@ -63,6 +63,14 @@ impl Control for SimControl {
         self.cluster.update_node(id, http, peer)
     }
 
+    fn unfence(
+        &self,
+        rival: String,
+        accepts_double_bookings: bool,
+    ) -> BoxFuture<'_, Result<(), ControlError>> {
+        self.cluster.unfence(rival, accepts_double_bookings)
+    }
+
     fn upgrade(&self) -> BoxFuture<'_, Result<(), ControlError>> {
         self.cluster.upgrade()
     }

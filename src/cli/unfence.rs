@@ -1,0 +1,60 @@
+//! `mesto cluster unfence`: lets a cluster serve although another one at its addresses outranks it.
+
+use std::collections::BTreeMap;
+use std::time::Instant;
+
+use anyhow::{anyhow, ensure};
+use clap::Args;
+use serde_json::json;
+
+use super::bootstrap::view_of;
+use super::{ClusterArgs, Method, say};
+
+#[derive(Debug, Args)]
+pub(super) struct UnfenceArgs {
+    /// The id of the other cluster
+    #[arg(long, value_name = "ID")]
+    rival: String,
+    /// Serve even while the other cluster serves and has accounts; both can then book the same desks
+    #[arg(long)]
+    accept_double_bookings: bool,
+    #[command(flatten)]
+    cluster: ClusterArgs,
+}
+
+pub(super) async fn run(args: &UnfenceArgs) -> anyhow::Result<()> {
+    let (client, rival) = (
+        args.cluster.client()?,
+        args.rival.trim().to_ascii_lowercase(),
+    );
+    // The rival may answer at an address of the configuration, so each node is first asked for its cluster.
+    let (mut nodes, mut failure) = (BTreeMap::new(), None);
+    for node in client.nodes() {
+        match view_of(&client, node, Instant::now()).await {
+            Ok(view) => {
+                if let Some(cluster) = view["cluster"].as_str().filter(|it| *it != rival) {
+                    nodes.entry(cluster.to_owned()).or_insert(node);
+                }
+            }
+            Err(error) => failure = failure.or(Some(error)),
+        }
+    }
+    ensure!(
+        nodes.len() <= 1,
+        "the nodes belong to several clusters besides {rival}, and nothing was changed: check that id, and name a node of the \
+         cluster to keep with --server"
+    );
+    let Some((cluster, node)) = nodes.pop_first() else {
+        return Err(failure.unwrap_or_else(|| {
+            anyhow!("this machine belongs to {rival} itself, or to no cluster: run this on a machine of the cluster to keep")
+        }));
+    };
+    let body = json!({ "rival": rival, "accept_double_bookings": args.accept_double_bookings });
+    let only = client.clone().only(node.clone());
+    only.expect(Method::POST, "/api/v1/cluster/unfence", Some(&body))
+        .await?;
+    say(&format!(
+        "the cluster {cluster} no longer gives way to {rival}; `mesto doctor` reports that one until it is stopped"
+    ));
+    Ok(())
+}
