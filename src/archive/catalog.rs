@@ -2,12 +2,12 @@
 //!
 //! ```text
 //! CLUSTER/bases/INDEX-TIME-WRITTEN.base
-//! CLUSTER/log/2026-11-30T03/FIRST-LAST-TIME.log
+//! CLUSTER/log/2026-11-30T03/FIRST-LAST-TIME.PREVIOUS-HASH.log
 //! ```
 //!
 //! `TIME` is the cluster's time when the file was made, in milliseconds since the epoch. It does not advance between writes, so
 //! `WRITTEN` is the time that a write would have got at that moment. Names sort by index, and the folders by hour keep listings
-//! short. Encrypted files have a further suffix. Files with other names are left alone.
+//! short. `PREVIOUS-HASH` is a [`Link`], which formats before 9 leave out. Encrypted files have a further suffix. Files with other names are left alone.
 
 use std::io::{self, Read, Write};
 use std::ops::RangeInclusive;
@@ -19,7 +19,7 @@ use mesto_raft::LogSegment;
 use super::directory::Directory;
 use super::s3::Bucket;
 use super::store::{Download, Store};
-use super::{Identities, Location, Object, Recipient, S3Options};
+use super::{FolderName, Identities, Location, Object, Recipient, S3Options};
 
 const BASES: &str = "bases";
 const LOG: &str = "log";
@@ -40,30 +40,62 @@ pub(crate) struct Segment {
     pub(crate) last: u64,
     /// No entry in it is later.
     pub(crate) time_ms: u64,
+    pub(super) link: Option<Link>,
+}
+
+/// The hashes in a segment's name. With them a node can tell its own entries from others' without the archive's key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Link {
+    /// The hash of the segment that this one continues; 0 if its writer did not know it.
+    pub(super) previous: u64,
+    /// The hash of `previous` and the entries.
+    pub(super) hash: u64,
+}
+
+impl Link {
+    fn parse(text: &str) -> Option<Self> {
+        let (previous, hash) = text.split_once('-')?;
+        Some(Self {
+            previous: u64::from_str_radix(previous, 16).ok()?,
+            hash: u64::from_str_radix(hash, 16).ok()?,
+        })
+    }
 }
 
 impl Segment {
     fn parse(object: Object) -> Option<Self> {
-        let [first, last, time_ms] = numbers(&object.name, "log")?;
+        let (text, link) = match name_parts(&object.name)[..] {
+            [text, "log"] => (text, None),
+            [text, link, "log"] => (text, Some(Link::parse(link)?)),
+            _ => return None,
+        };
+        let [first, last, time_ms] = numbers(text)?;
         Some(Self {
             object,
             first,
             last,
             time_ms,
+            link,
         })
     }
 }
 
-/// The three numbers in the name of a file of this kind.
-fn numbers(name: &str, kind: &str) -> Option<[u64; 3]> {
-    let parts: Vec<&str> = name.rsplit('/').next()?.split('.').collect();
-    let ([numbers, found] | [numbers, found, _, "age"]) = parts[..] else {
-        return None;
-    };
+/// The parts of a file's name between its dots, without the suffix of encryption.
+fn name_parts(name: &str) -> Vec<&str> {
+    let file = name.rsplit_once('/').map_or(name, |(_, file)| file);
+    let mut parts: Vec<&str> = file.split('.').collect();
+    if let [_, .., _, "age"] = parts[..] {
+        parts.truncate(parts.len() - 2);
+    }
+    parts
+}
+
+/// The three numbers that a file's name begins with.
+fn numbers(text: &str) -> Option<[u64; 3]> {
     // No index or time comes near the end of `u64`, so sums of them cannot overflow.
     let number = |text: &str| u64::try_from(text.parse::<i64>().ok()?).ok();
-    let numbers: Vec<u64> = numbers.split('-').map(number).collect::<Option<_>>()?;
-    numbers.try_into().ok().filter(|_| found == kind)
+    let numbers: Vec<u64> = text.split('-').map(number).collect::<Option<_>>()?;
+    numbers.try_into().ok()
 }
 
 /// The folder of the segments with this time.
@@ -75,7 +107,10 @@ pub(super) fn hour_folder(time_ms: u64) -> String {
 
 impl Base {
     fn parse(object: Object) -> Option<Self> {
-        let [index, time_ms, written_ms] = numbers(&object.name, "base")?;
+        let [text, "base"] = name_parts(&object.name)[..] else {
+            return None;
+        };
+        let [index, time_ms, written_ms] = numbers(text)?;
         Some(Self {
             object,
             index,
@@ -126,10 +161,32 @@ impl Archive {
         if folders.iter().any(|name| name == BASES || name == LOG) {
             return Ok(vec![root]);
         }
-        folders.retain(|name| name.len() == 32 && name.bytes().all(|c| c.is_ascii_hexdigit()));
+        folders.retain(|name| FolderName::parse(name).is_some());
         folders.sort();
         let open = |name: &String| Self::open(location.join(name), s3);
         folders.iter().map(open).collect()
+    }
+
+    /// The folders of one cluster, if this is the place that holds them.
+    pub(super) fn folders_of(&self, cluster: &str) -> anyhow::Result<Vec<String>> {
+        let mut folders = self.store.folders("")?;
+        folders.retain(|name| FolderName::parse(name).is_some_and(|it| it.cluster == cluster));
+        folders.sort();
+        Ok(folders)
+    }
+
+    /// The last index, and when the newest file was written. `None` if there is no file.
+    pub(super) fn end(&self) -> anyhow::Result<Option<(u64, u64)>> {
+        let bases = self.bases()?;
+        let mut ends: Vec<_> = bases.iter().map(|it| (it.index, it.written_ms)).collect();
+        for folder in self.hour_folders()?.iter().rev() {
+            let segments = self.segments_in(folder, "")?;
+            ends.extend(segments.iter().map(|it| (it.last, it.time_ms)));
+            if !segments.is_empty() {
+                break;
+            }
+        }
+        Ok(ends.into_iter().reduce(|a, b| (a.0.max(b.0), a.1.max(b.1))))
     }
 
     /// The bases, oldest first.
@@ -230,16 +287,20 @@ impl Archive {
         &self,
         segment: &LogSegment,
         time_ms: u64,
+        link: Option<Link>,
         recipient: Option<&Recipient>,
     ) -> anyhow::Result<Segment> {
         let (folder, first, last) = (hour_folder(time_ms), segment.first(), segment.last());
-        let name = format!("{folder}/{first:020}-{last:020}-{time_ms}.log");
+        let hashes = link.map(|it| format!(".{:016x}-{:016x}", it.previous, it.hash));
+        let hashes = hashes.unwrap_or_default();
+        let name = format!("{folder}/{first:020}-{last:020}-{time_ms}{hashes}.log");
         let fill = |file: &mut dyn Write| Ok(file.write_all(&segment.encode())?);
         Ok(Segment {
             object: self.write(name, recipient, fill)?,
             first,
             last,
             time_ms,
+            link,
         })
     }
 
@@ -388,6 +449,26 @@ mod tests {
     fn ranges<'a>(segments: impl IntoIterator<Item = &'a Segment>) -> Vec<(u64, u64)> {
         let range = |segment: &Segment| (segment.first, segment.last);
         segments.into_iter().map(range).collect()
+    }
+
+    #[test]
+    fn names_are_read_with_and_without_a_link_and_encryption() {
+        let link = Some(Link {
+            previous: 0,
+            hash: 255,
+        });
+        for (name, expected) in [
+            ("log/h/1-2-3.log", Some(None)),
+            ("log/h/1-2-3.log.key.age", Some(None)),
+            ("log/h/1-2-3.00-ff.log", Some(link)),
+            ("log/h/1-2-3.00-ff.log.key.age", Some(link)),
+            ("log/h/1-2-3.copy.log", None),
+            ("log/h/1-2-3.log.age", None),
+        ] {
+            let (name, bytes) = (name.to_owned(), 1);
+            let parsed = Segment::parse(Object { name, bytes });
+            assert_eq!(parsed.map(|it| it.link), expected);
+        }
     }
 
     #[test]

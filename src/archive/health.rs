@@ -165,6 +165,7 @@ impl Run {
         self.update(|health| {
             health.begin_next_run(false);
             node.set_backup_problem(None);
+            node.set_second_writer(None);
         });
     }
 

@@ -49,25 +49,19 @@ pub(super) fn is_same_volume(one: &Path, other: &Path) -> bool {
     device(one).is_some_and(|one| Some(one) == device(other))
 }
 
-/// The last index in a cluster's folder, and when its newest file was written, in milliseconds since the epoch. `None` if it has no
-/// file. It blocks for at most [`TIMEOUT`].
+/// The last index in a cluster's folders, and when their newest file was written, in milliseconds since the epoch. `None` if they
+/// have no file. It blocks for at most [`TIMEOUT`].
 pub(crate) fn end_of(settings: &Settings, cluster_id: &str) -> anyhow::Result<Option<(u64, u64)>> {
-    let location = settings.location.join(cluster_id);
-    within_timeout(settings, move |settings| {
+    let cluster = cluster_id.to_owned();
+    within_timeout(settings, move |Settings { location, s3, .. }| {
         if let Location::Directory(path) = &location
             && !fs::exists(path).with_context(|| format!("cannot list {location}"))?
         {
             return Ok(None);
         }
-        let archive = Archive::open(location, &settings.s3)?;
-        let bases = archive.bases()?;
-        let mut ends: Vec<_> = bases.iter().map(|it| (it.index, it.written_ms)).collect();
-        for folder in archive.hour_folders()?.iter().rev() {
-            let segments = archive.segments_in(folder, "")?;
-            ends.extend(segments.iter().map(|it| (it.last, it.time_ms)));
-            if !segments.is_empty() {
-                break;
-            }
+        let mut ends = Vec::new();
+        for folder in Archive::open(location.clone(), &s3)?.folders_of(&cluster)? {
+            ends.extend(Archive::open(location.join(&folder), &s3)?.end()?);
         }
         Ok(ends.into_iter().reduce(|a, b| (a.0.max(b.0), a.1.max(b.1))))
     })
@@ -128,7 +122,8 @@ mod tests {
     #[test]
     fn the_end_is_the_last_index_and_the_latest_time_of_any_file() {
         let folder = tempfile::tempdir().expect("a temporary folder");
-        let end = || end_of(&settings(folder.path()), "id").expect("it can be listed");
+        let id = "7".repeat(32);
+        let end = || end_of(&settings(folder.path()), &id).expect("it can be listed");
         assert_eq!(end(), None);
         for (name, expected) in [
             ("other", None),
@@ -137,7 +132,7 @@ mod tests {
             ("log/1970-01-01T01/other", Some((9, 30))),
             ("bases/9-30-40.base", Some((9, 40))),
         ] {
-            let file = folder.path().join("id").join(name);
+            let file = folder.path().join(&id).join(name);
             fs::create_dir_all(file.parent().expect("it has one")).expect("it is writable");
             fs::write(file, "").expect("it is writable");
             assert_eq!(end(), expected, "{name}");

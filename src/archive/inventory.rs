@@ -138,6 +138,12 @@ impl Inventory {
         }
     }
 
+    /// Whether a segment belongs to the newest chain, and this node has neither written nor seen it.
+    pub(super) fn is_new(&self, segment: &Segment) -> bool {
+        self.base.is_none_or(|[index, ..]| segment.last > index)
+            && !self.segments.contains_key(&key(segment))
+    }
+
     /// The base of the newest chain, if it is in the listing.
     pub(super) fn base_among<'a>(&self, bases: &'a [Base]) -> Option<&'a Base> {
         let [index, written_ms, _] = self.base?;
@@ -222,6 +228,7 @@ mod tests {
             first,
             last,
             time_ms: last * HOUR_MS,
+            link: None,
         };
         Catalog {
             bases: bases.iter().map(base).collect(),

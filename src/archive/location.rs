@@ -55,6 +55,15 @@ impl Location {
         })
     }
 
+    /// The last part of its path.
+    pub(crate) fn name(&self) -> &str {
+        match self {
+            Self::Directory(path) => path.file_name().and_then(|it| it.to_str()),
+            Self::S3 { prefix, .. } => prefix.rsplit('/').next(),
+        }
+        .unwrap_or_default()
+    }
+
     pub(crate) fn join(&self, name: &str) -> Self {
         match self {
             Self::Directory(path) => Self::Directory(path.join(name)),

@@ -6,11 +6,13 @@
 //! Everything here blocks, so a node runs it on threads of its own. `mesto restore` and `mesto verify` read archives in `cli/backup/`.
 
 mod backoff;
+mod branch;
 mod catalog;
 mod continuous;
 mod credentials;
 mod directory;
 mod encryption;
+mod forks;
 mod health;
 mod inspect;
 mod inventory;
@@ -24,6 +26,7 @@ mod shipper;
 mod store;
 mod view;
 
+pub(crate) use branch::FolderName;
 pub(crate) use catalog::{Archive, Base, Catalog, Segment};
 pub(crate) use continuous::{ContinuousBackup, Settings};
 pub(crate) use credentials::{S3Options, check_region, parse_endpoint};

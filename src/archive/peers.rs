@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use mesto_raft::{Node, NodeId};
 use serde::{Deserialize, Serialize};
 
+use super::branch::Branch;
 use super::{Location, S3Options};
 
 /// The newest format of the one release that ships an archive but sends no notes.
@@ -24,6 +25,7 @@ pub(super) struct Note {
     pub(super) is_foreign: bool,
     /// `None` if the node finds no archive.
     pub(super) end: Option<End>,
+    pub(super) branch: Option<Branch>,
 }
 
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]

@@ -4,6 +4,8 @@
 //! stopped. In a directory, a follower lists the files, and so notices one that it does not share. In a bucket each request
 //! costs money, so it trusts the leader's report. Bookings never wait for shipping.
 
+mod branching;
+
 use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -15,6 +17,7 @@ use mesto_raft::{Node, NodeId};
 use mesto_service::clock;
 use tokio::sync::oneshot;
 
+use self::branching::Branching;
 use super::backoff::Backoff;
 use super::health::{Run, Task, is_voter};
 use super::inventory::{Damage, Inventory};
@@ -24,6 +27,8 @@ use super::peers::{self, End, Note, Peers};
 use super::view::View;
 use super::{Archive, Base, Location, Settings};
 
+/// The first format whose segments have links, and whose writers [branch](super::branch).
+const BRANCH_FORMAT: u32 = 9;
 const TICK: Duration = Duration::from_millis(100);
 /// How long the other voters need to be heard after a start or a change. A step that they could object to waits so long.
 const HEARING: Duration = Duration::from_secs(2);
@@ -32,7 +37,7 @@ const NAME_OFFSETS_MS: u64 = 32;
 
 /// How often an archive may be asked.
 struct Pace {
-    /// The leader checks one folder.
+    /// The leader makes one of its [checks](Shipper::check_next).
     check: Duration,
     /// A follower lists the new files.
     follow: Duration,
@@ -41,12 +46,12 @@ struct Pace {
 }
 
 const DIRECTORY: Pace = Pace {
-    check: Duration::from_secs(2),
+    check: Duration::from_millis(500),
     follow: Duration::from_secs(5),
     backoff: Duration::from_secs(2),
 };
 const BUCKET: Pace = Pace {
-    check: Duration::from_secs(61),
+    check: Duration::from_millis(30_100),
     follow: Duration::from_secs(60),
     backoff: Duration::from_secs(30),
 };
@@ -69,7 +74,8 @@ pub(super) fn run(
             return;
         }
     };
-    let location = settings.location.join(&cluster);
+    let branching = Branching::load(cluster, data_dir);
+    let location = branching.location(&settings);
     let (pace, marker) = match &location {
         Location::Directory(folder) => (DIRECTORY, Some(Marker::new(folder, data_dir))),
         Location::S3 { .. } => (BUCKET, None),
@@ -88,6 +94,7 @@ pub(super) fn run(
         place,
         pace,
         marker,
+        branching,
         archive: None,
         end: End::default(),
         damage: None,
@@ -98,6 +105,10 @@ pub(super) fn run(
         differed_at: now,
         listed_at: now,
         check_at: now,
+        checks: 0,
+        end_checked_at: now,
+        has_unchecked_writes: false,
+        is_raising: false,
         ship_at: now,
     };
     let stopping = loop {
@@ -120,6 +131,7 @@ struct Shipper {
     settings: Settings,
     run: Run,
     settings_differ: Arc<AtomicBool>,
+    branching: Branching,
     /// The cluster's own folder.
     location: Location,
     place: String,
@@ -144,6 +156,12 @@ struct Shipper {
     differed_at: Instant,
     listed_at: Instant,
     check_at: Instant,
+    checks: u32,
+    end_checked_at: Instant,
+    /// Whether this node has shipped since then.
+    has_unchecked_writes: bool,
+    /// Whether the base that is being written replaces [one of an older format](View::has_older_base).
+    is_raising: bool,
     ship_at: Instant,
 }
 
@@ -152,6 +170,7 @@ impl Shipper {
         if self.settings_differ.load(Ordering::Relaxed) {
             self.differed_at = clock::monotonic();
         }
+        self.view.has_older_base |= !self.has_links() && !self.view.bases.is_empty();
         if is_voter(&self.node, self.id) {
             self.note_role();
             if self.maintenance.has_finished() {
@@ -168,6 +187,7 @@ impl Shipper {
             has_marker: self.marker.as_ref().is_some_and(Marker::is_known),
             is_foreign: self.view.inventory.is_foreign(),
             end: Some(self.end).filter(|end| end.index > 0 && !self.view.is_stale),
+            branch: Some(self.branching.branch.clone()),
         };
         self.run.update(|health| {
             health.note = Some(note);
@@ -188,6 +208,7 @@ impl Shipper {
         if !leads {
             self.run.report(Task::Base, None);
             self.run.report(Task::Pruning, None);
+            self.run.update(|_| self.node.set_second_writer(None));
         }
     }
 
@@ -197,6 +218,7 @@ impl Shipper {
         if !peers.has_majority {
             self.hearing_since = clock::monotonic();
         }
+        self.follow_branch(&peers)?;
         let is_check_due = if self.leads {
             self.check_at <= clock::monotonic() || self.has_work()
         } else {
@@ -207,7 +229,7 @@ impl Shipper {
         }
         let archive = self.archive()?;
         if self.leads {
-            self.lead(&archive, &peers, is_check_due)
+            self.lead(&archive, &peers)
         } else {
             self.follow(&archive, &peers, is_check_due)
         }
@@ -215,6 +237,10 @@ impl Shipper {
 
     fn has_work(&self) -> bool {
         self.ship_at <= clock::monotonic() && self.applied() > self.view.shipped
+    }
+
+    fn has_links(&self) -> bool {
+        self.node.format() >= BRANCH_FORMAT
     }
 
     fn applied(&self) -> u64 {
@@ -287,25 +313,55 @@ impl Shipper {
         ACCESS_INTERVAL + Duration::from_secs(self.id % 10 * 300)
     }
 
-    fn lead(&mut self, archive: &Archive, peers: &Peers, is_due: bool) -> anyhow::Result<()> {
-        if is_due && self.check_at <= clock::monotonic() && !self.view.is_stale {
+    /// Makes the next listing. Every other one is of the cluster's folders, because a second writer must raise the alarm within a minute.
+    fn check_next(&mut self, archive: &Archive, peers: &Peers) -> anyhow::Result<()> {
+        let requests = match self.checks % 4 {
+            1 | 3 => self.look_for_branches().map(|()| 1)?,
             // The chain is known to be broken until its new base is written.
-            let requests = match self.damage {
-                None => self.view.check_next_folder(archive)?,
-                Some(_) => 1,
-            };
-            self.check_at = clock::monotonic() + self.pace.check * requests;
+            _ if self.damage.is_some() => 1,
+            0 => self.view.check_end(archive)?,
+            _ if peers.is_alone => self
+                .view
+                .check_end(archive)?
+                .max(self.view.check_next_folder(archive)?),
+            _ => self.view.check_next_folder(archive)?,
+        };
+        self.checks = self.checks.wrapping_add(1);
+        self.check_at = clock::monotonic() + self.pace.check * requests;
+        Ok(())
+    }
+
+    /// A copy of a single node writes without asking anybody. So while one ships, it also looks at the end before and after.
+    fn is_end_check_due(&self, peers: &Peers) -> bool {
+        peers.is_alone
+            && (self.has_unchecked_writes || self.has_work())
+            && self.damage.is_none()
+            && clock::since(self.end_checked_at) >= self.pace.check
+    }
+
+    fn lead(&mut self, archive: &Archive, peers: &Peers) -> anyhow::Result<()> {
+        if !self.view.is_stale && self.is_end_check_due(peers) {
+            self.view.check_end_fully(archive)?;
+            (self.end_checked_at, self.has_unchecked_writes) = (clock::monotonic(), false);
+        }
+        if !self.view.is_stale && self.check_at <= clock::monotonic() {
+            self.check_next(archive, peers)?;
         }
         if self.view.is_stale {
+            self.look_for_branches()?;
             let damage = self.view.list_all(archive, &self.node)?;
             if self.view.is_stale {
                 return Ok(());
             }
-            (self.listed_at, self.check_at) =
-                (clock::monotonic(), clock::monotonic() + self.pace.check);
-            self.note_damage(damage);
+            let now = clock::monotonic();
+            (self.listed_at, self.end_checked_at, self.check_at) =
+                (now, now, now + self.pace.check);
+            self.note_damage(damage.filter(|_| !self.view.inventory.is_foreign()));
             self.set_end_from_view();
             self.run.update(|health| health.delay = Duration::ZERO);
+        }
+        if self.leave_folder(peers)? {
+            return Ok(());
         }
         self.check_not_foreign()?;
         if !self.may_write(peers)? {
@@ -346,7 +402,7 @@ impl Shipper {
         ensure!(
             !self.view.inventory.is_foreign(),
             "{} has entries that this cluster never made, as after its directories were put back from copies: move that folder \
-             away, and create an empty one",
+             away, and create an empty one. From format {BRANCH_FORMAT}, the leader begins another folder by itself",
             self.location
         );
         Ok(())
@@ -421,7 +477,9 @@ impl Shipper {
                     let offset_ms = 1 + self.id % NAME_OFFSETS_MS;
                     let time_ms = self.node.state().applied().now_ms + offset_ms;
                     let recipient = self.settings.recipient.as_ref();
-                    let written = archive.write_segment(&segment, time_ms, recipient)?;
+                    let link = self.has_links().then(|| self.view.link_for(&segment));
+                    let written = archive.write_segment(&segment, time_ms, link, recipient)?;
+                    self.has_unchecked_writes = true;
                     self.view.add_segment(&written);
                 }
                 None if self.view.shipped < based => self.view.shipped = based,
@@ -433,7 +491,7 @@ impl Shipper {
     }
 
     fn ship_the_rest(&mut self) -> anyhow::Result<()> {
-        if self.archive.is_none() || !is_voter(&self.node, self.id) {
+        if self.archive.is_none() || !is_voter(&self.node, self.id) || self.must_move_out() {
             return Ok(());
         }
         if self.view.bases.is_empty() {
@@ -443,6 +501,9 @@ impl Shipper {
             return Ok(());
         }
         let archive = self.archive()?;
+        if self.leads {
+            self.view.check_end_fully(&archive)?;
+        }
         if self.view.is_stale || self.view.bases.is_empty() {
             self.view.list_all(&archive, &self.node)?;
         } else {
@@ -454,7 +515,7 @@ impl Shipper {
             .bases
             .last()
             .is_some_and(|it| it.is_for(recipient));
-        if has_same_key && !self.view.inventory.is_foreign() {
+        if has_same_key && !self.view.is_stale && !self.view.inventory.is_foreign() {
             self.ship(&archive)?;
         }
         Ok(())
@@ -468,8 +529,11 @@ impl Shipper {
             !base.is_for(settings.recipient.as_ref())
                 || (self.applied() > base.index && trusted_time_ms(&self.node).is_some_and(is_old))
         };
-        let is_due = is_needed || self.damage.is_some() || newest.is_none_or(is_outdated);
+        let is_raised = self.view.has_older_base && self.has_links();
+        let is_due =
+            is_needed || is_raised || self.damage.is_some() || newest.is_none_or(is_outdated);
         if is_due && self.maintenance.write_base(archive, newest)? {
+            self.is_raising = is_raised;
             self.is_repairing = self.damage.is_some();
             if is_needed && newest.is_some() {
                 tracing::warn!(
@@ -485,6 +549,7 @@ impl Shipper {
         match self.maintenance.finish() {
             Some(Done::Written(base)) => {
                 self.view.add_base(base);
+                self.view.has_older_base &= !self.is_raising;
                 // The log catches up at once, so that the chain before this base is complete.
                 self.ship_at = clock::monotonic();
                 self.set_end_from_view();

@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use anyhow::Context as _;
-use mesto_raft::Node;
+use mesto_raft::{LogSegment, Node};
+use mesto_service::clock::{Clock as _, SystemClock};
 
-use super::catalog::hour_folder;
+use super::catalog::{Link, hour_folder};
 use super::inventory::{Damage, Inventory};
 use super::store::wait;
 use super::{Archive, Base, Catalog, Segment};
@@ -13,6 +14,8 @@ use super::{Archive, Base, Catalog, Segment};
 const BARRIER_TIMEOUT: Duration = Duration::from_secs(3);
 /// How many files one request lists.
 const PAGE_FILES: usize = 1_000;
+/// How many of the last segments are compared with the log at each full listing, besides those that are new.
+const COMPARED_SEGMENTS: usize = 64;
 
 pub(super) struct View {
     /// Oldest first.
@@ -21,9 +24,13 @@ pub(super) struct View {
     pub(super) shipped: u64,
     /// Whether the whole of the newest chain must be listed before anything is written.
     pub(super) is_stale: bool,
+    /// Whether the newest base may be from a format without links. An older build would restore it without the linked segments.
+    pub(super) has_older_base: bool,
     pub(super) inventory: Inventory,
-    /// The folder in which the next segment is, or one before it.
-    folder: String,
+    /// The time of the folder in which the next segment is, or of one before it.
+    folder_ms: u64,
+    /// The last index and the hash of the last segment, if it has a link.
+    tip: Option<(u64, u64)>,
     /// The time of the folder that was checked last; `None` if it was that of the bases.
     checked_ms: Option<u64>,
 }
@@ -34,8 +41,10 @@ impl View {
             bases: Vec::new(),
             shipped: 0,
             is_stale: true,
+            has_older_base: false,
             inventory,
-            folder: String::new(),
+            folder_ms: 0,
+            tip: None,
             checked_ms: None,
         }
     }
@@ -62,13 +71,22 @@ impl View {
             _ => archive.catalog(recent)?,
         };
         self.shipped = recent.first().map_or(0, |base| base.index);
-        self.folder = recent.first().map(Base::log_start).unwrap_or_default();
+        self.folder_ms = recent.first().map_or(0, |base| base.time_ms);
         self.bases = bases;
+        let based = self.bases.last().map_or(0, |base| base.index);
+        self.has_older_base = listed
+            .segments
+            .iter()
+            .any(|it| it.link.is_none() && it.last > based);
         if self.inventory.is_foreign() && self.inventory.base_among(&self.bases).is_none() {
             self.inventory.clear();
         }
+        let recent = listed.segments.len().saturating_sub(COMPARED_SEGMENTS);
+        let compared = listed.segments.iter().enumerate();
+        let compared = compared.filter(|(at, it)| *at >= recent || self.inventory.is_new(it));
+        let compared: Vec<&Segment> = compared.map(|(_, it)| it).collect();
         self.add_listed(&listed.segments);
-        self.is_stale = !self.check_history(node, &listed.segments)?;
+        self.is_stale = !self.check_history(node, &compared)?;
         Ok(self
             .inventory
             .find_damage(listed)
@@ -80,7 +98,7 @@ impl View {
         let bases = archive.bases()?;
         if self.bases.last().is_some_and(|it| bases.contains(it)) {
             self.bases = bases;
-            let segments = archive.segments(&self.folder)?;
+            let segments = archive.segments(&hour_folder(self.folder_ms))?;
             self.add_listed(&segments);
         } else if !bases.is_empty() || !self.bases.is_empty() {
             self.list_all(archive, node)?;
@@ -88,44 +106,81 @@ impl View {
         Ok(())
     }
 
-    /// Compares one folder of the newest chain with the inventory, another each time. A difference makes the view stale. Returns the
-    /// number of requests that this takes in a bucket.
+    /// Compares one folder of the newest chain with the inventory, another each time. It leaves that of the current hour to
+    /// [`Self::check_end`]. A difference makes the view stale. Returns the number of requests that this takes in a bucket.
     pub(super) fn check_next_folder(&mut self, archive: &Archive) -> anyhow::Result<u32> {
         let next = self.inventory.next_folder(self.checked_ms);
-        let (is_as_known, files) = if let Some((folder, time_ms)) = &next {
-            let listed = archive.segments_in(folder, "")?;
-            let is_ahead = listed.iter().any(|segment| segment.last > self.end());
-            (
-                !is_ahead && self.inventory.matches(*time_ms, &listed),
-                listed.len(),
-            )
-        } else {
-            let listed = archive.bases()?;
-            (listed.last() == self.bases.last(), listed.len())
-        };
+        let next = next.filter(|(folder, _)| *folder != hour_folder(SystemClock.now_ms()));
         self.checked_ms = next.map(|(_, time_ms)| time_ms);
-        self.is_stale |= !is_as_known;
-        Ok(u32::try_from(1 + files / PAGE_FILES)?)
+        if let Some(time_ms) = self.checked_ms {
+            return self.check_folder(archive, time_ms);
+        }
+        let listed = archive.bases()?;
+        self.is_stale |= listed.last() != self.bases.last();
+        requests(listed.len())
+    }
+
+    /// Looks for files of another writer where the next segment would go.
+    pub(super) fn check_end(&mut self, archive: &Archive) -> anyhow::Result<u32> {
+        let folder = hour_folder(self.folder_ms);
+        if folder >= hour_folder(SystemClock.now_ms()) {
+            return self.check_last_folder(archive);
+        }
+        let folders = archive.hour_folders()?;
+        self.is_stale |= folders.last().is_some_and(|last| *last > folder);
+        requests(folders.len())
+    }
+
+    /// The same, and also in the last folder if that is of an earlier hour.
+    pub(super) fn check_end_fully(&mut self, archive: &Archive) -> anyhow::Result<()> {
+        if hour_folder(self.folder_ms) < hour_folder(SystemClock.now_ms()) {
+            self.check_last_folder(archive)?;
+        }
+        self.check_end(archive).map(drop)
+    }
+
+    fn check_last_folder(&mut self, archive: &Archive) -> anyhow::Result<u32> {
+        self.check_folder(archive, self.folder_ms)
+    }
+
+    fn check_folder(&mut self, archive: &Archive, time_ms: u64) -> anyhow::Result<u32> {
+        let listed = archive.segments_in(&hour_folder(time_ms), "")?;
+        let has_new = listed.iter().any(|segment| self.inventory.is_new(segment));
+        self.is_stale |= has_new || !self.inventory.matches(time_ms, &listed);
+        requests(listed.len())
     }
 
     fn add_listed(&mut self, segments: &[Segment]) {
         self.inventory.learn(self.bases.last(), segments);
         let last = segments.iter().max_by_key(|segment| segment.last);
         if let Some(last) = last.filter(|last| last.last >= self.shipped) {
-            (self.shipped, self.folder) = (last.last, hour_folder(last.time_ms));
+            self.set_last(last);
         }
+    }
+
+    fn set_last(&mut self, segment: &Segment) {
+        (self.shipped, self.folder_ms) = (segment.last, segment.time_ms);
+        self.tip = segment.link.map(|link| (segment.last, link.hash));
+    }
+
+    /// The link of the next segment.
+    pub(super) fn link_for(&self, segment: &LogSegment) -> Link {
+        let tip = self.tip.filter(|(last, _)| last + 1 == segment.first());
+        let previous = tip.map_or(0, |(_, hash)| hash);
+        let hash = segment.hash_after(previous);
+        Link { previous, hash }
     }
 
     /// Records a segment that this node has written.
     pub(super) fn add_segment(&mut self, segment: &Segment) {
-        self.shipped = segment.last;
+        self.set_last(segment);
         self.inventory.add(segment);
     }
 
     /// Records a base that this node has written.
     pub(super) fn add_base(&mut self, base: Base) {
         let Some(newest) = self.bases.last() else {
-            (self.shipped, self.folder) = (base.index, base.log_start());
+            (self.shipped, self.folder_ms) = (base.index, base.time_ms);
             self.inventory.begin_chain(&base);
             return self.bases.push(base);
         };
@@ -137,7 +192,7 @@ impl View {
     }
 
     /// Detects an archive with entries that the cluster never made. Returns `false` if that cannot be determined yet.
-    fn check_history(&mut self, node: &Node, segments: &[Segment]) -> anyhow::Result<bool> {
+    fn check_history(&mut self, node: &Node, segments: &[&Segment]) -> anyhow::Result<bool> {
         let applied = || *node.applied().borrow();
         if self.end() > applied() {
             // All that was shipped is committed, so a node has it after a read barrier.
@@ -147,19 +202,32 @@ impl View {
             }
         }
         let mut is_foreign = self.end() > applied();
-        // The cluster may have passed the archive's end on another path. Its entries are then later than the file with their indexes.
-        if let Some(last) = segments.iter().max_by_key(|segment| segment.last)
-            && let Some(own) = node
-                .read_segment(last.first, u64::MAX)
-                .context("cannot read the log")?
-        {
-            is_foreign |= own
-                .first_after(last.time_ms)?
-                .is_some_and(|it| it <= last.last);
+        // The cluster may have passed the archive's end on another path.
+        let end = segments.iter().map(|segment| segment.last).max();
+        for segment in segments {
+            if !is_foreign && (segment.link.is_some() || Some(segment.last) == end) {
+                is_foreign = differs(node, segment).context("cannot read the log")?;
+            }
         }
         if is_foreign {
             self.inventory.set_foreign(true);
         }
         Ok(true)
     }
+}
+
+/// Whether a segment has other entries than this node's log, as far as that still has them.
+fn differs(node: &Node, segment: &Segment) -> std::io::Result<bool> {
+    let Some(own) = node.read_segment(segment.first, segment.last)? else {
+        return Ok(false);
+    };
+    Ok(match segment.link {
+        Some(link) => own.last() == segment.last && own.hash_after(link.previous) != link.hash,
+        // Without a hash, the only sign is an entry that is later than the file with its index.
+        None => own.first_after(segment.time_ms)?.is_some(),
+    })
+}
+
+fn requests(files: usize) -> anyhow::Result<u32> {
+    Ok(u32::try_from(1 + files / PAGE_FILES)?)
 }

@@ -2,6 +2,7 @@
 
 mod data_key;
 mod destination;
+mod history;
 pub(super) mod progress;
 pub(super) mod source;
 mod until;

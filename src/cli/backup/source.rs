@@ -16,7 +16,8 @@ use indicatif::ProgressBar;
 use mesto_raft::{App as _, BackupInfo, LogSegment, RestoreSource, describe_formats};
 use mesto_storage::{SnapshotReader, StorageError, snapshot};
 
-use super::until::{History, Until};
+use super::history::History;
+use super::until::Until;
 use super::{progress, show_time};
 use crate::archive::{Archive, Base, Identities, Location, Segment, is_encrypted};
 use crate::cli::say;
@@ -43,14 +44,19 @@ impl Source {
     pub(in crate::cli) fn fetch(
         from: &Path,
         until: Option<Until>,
+        branch: Option<usize>,
         identity: Option<&Path>,
     ) -> anyhow::Result<Self> {
         let identities = read_identities(identity)?;
         let location = Location::parse(from)?;
         let source = if Location::is_url(from) || from.is_dir() {
-            Self::of_archive(&location, until, &identities)?
+            Self::of_archive(&location, until, branch, &identities)?
         } else {
             let source = Self::of_file(from, &identities)?;
+            ensure!(
+                branch.is_none(),
+                "{location} is a single backup: leave out --branch"
+            );
             ensure!(
                 until.is_none(),
                 "{location} is a single backup, of index {} and {}: --until needs the archive of a continuous backup",
@@ -94,11 +100,12 @@ impl Source {
     fn of_archive(
         location: &Location,
         until: Option<Until>,
+        branch: Option<usize>,
         identities: &Identities,
     ) -> anyhow::Result<Self> {
         let history = History::choose(location, until)?;
-        let (archive, bases) = (&history.archive, history.bases_for(until)?);
-        let catalog = archive.catalog(bases)?;
+        let catalog = history.catalog_for(until, branch, identities)?;
+        let (archive, bases) = (&history.archive, &catalog.bases);
         let (end, end_time) = (catalog.last_index(), show_time(catalog.last_time_ms()));
         let (target, time_ms) = match until {
             Some(Until::Index(index)) => (index, None),
@@ -267,18 +274,23 @@ pub(super) fn read_identities(file: Option<&Path>) -> anyhow::Result<Identities>
 
 type Fetched = anyhow::Result<(LogSegment, Vec<u8>)>;
 
+pub(super) fn fetch_segment(
+    archive: &Archive,
+    segment: &Segment,
+    identities: &Identities,
+) -> Fetched {
+    let plain = archive.read(&segment.object, identities, |stored| stored)?;
+    let mut bytes = Vec::new();
+    let mut plain = plain.take(LogSegment::MAX_BYTES as u64);
+    plain.read_to_end(&mut bytes).map_err(name_damage)?;
+    Ok((LogSegment::decode(&bytes).context("it is damaged")?, bytes))
+}
+
 fn fetch_all(archive: &Archive, batch: &[&Segment], identities: &Identities) -> Vec<Fetched> {
-    let fetch = |segment: &Segment| {
-        let plain = archive.read(&segment.object, identities, |stored| stored)?;
-        let mut bytes = Vec::new();
-        let mut plain = plain.take(LogSegment::MAX_BYTES as u64);
-        plain.read_to_end(&mut bytes).map_err(name_damage)?;
-        Ok((LogSegment::decode(&bytes).context("it is damaged")?, bytes))
-    };
     thread::scope(|scope| {
         let mut threads = Vec::new();
         for segment in batch {
-            threads.push(scope.spawn(|| fetch(segment)));
+            threads.push(scope.spawn(|| fetch_segment(archive, segment, identities)));
         }
         let results = threads.into_iter().map(thread::ScopedJoinHandle::join);
         results

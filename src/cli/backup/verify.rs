@@ -14,8 +14,8 @@ use mesto_raft::{Address, Blocking, RestoreTarget, Restored, StorageId};
 use mesto_storage::{DataDir, DataDirOptions};
 
 use super::data_key::{Inspecting, KeyReport};
+use super::history::History;
 use super::source::{Source, check_format, no_room, read_identities};
-use super::until::History;
 use super::{print_summary, show_time};
 use crate::archive::{Archive, Base, Catalog, Identities, Location, S3Options};
 use crate::cli::client_runtime;
@@ -58,10 +58,24 @@ pub(in crate::cli) async fn archive(
 ) -> anyhow::Result<ExitCode> {
     let identities = read_identities(identity)?;
     let (mut count, mut failed, mut keys) = (0, 0, KeyReport::new());
-    for History { archive, bases } in History::find(location)? {
-        say(&format!("archive   {}", archive.location));
-        let skipped = if is_latest_only { bases.len() - 1 } else { 0 };
-        let catalog = archive.catalog(&bases[skipped..])?;
+    let mut catalogs = Vec::new();
+    for history in History::find(location)? {
+        let first = if is_latest_only {
+            history.bases.len() - 1
+        } else {
+            0
+        };
+        let (branches, fork) = history.branches(first, &identities)?;
+        for (mut catalog, number) in branches.into_iter().zip(1..) {
+            if is_latest_only {
+                catalog.bases.drain(..catalog.bases.len() - 1);
+            }
+            let branch = fork.map(|index| format!(", branch {number} from index {index}"));
+            catalogs.push((history.archive.clone(), catalog, branch.unwrap_or_default()));
+        }
+    }
+    for (archive, catalog, branch) in catalogs {
+        say(&format!("archive   {}{branch}", archive.location));
         let mut previous = None;
         for (at, base) in catalog.bases.iter().enumerate() {
             let next = catalog.bases.get(at + 1);

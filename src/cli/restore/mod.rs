@@ -34,6 +34,9 @@ pub(super) struct RestoreArgs {
     /// Restore an archive up to this moment, and not to its end: a time such as 2026-11-30T14:05:00+03:00, or a log index
     #[arg(long, value_name = "TIME|INDEX")]
     until: Option<backup::Until>,
+    /// Which history to restore, if a machine and its copy have written to one folder; without it, the command lists them
+    #[arg(long, value_name = "N")]
+    branch: Option<usize>,
     /// The file with the secret age key of an encrypted backup
     #[arg(long, value_name = "FILE")]
     identity: Option<PathBuf>,
@@ -87,7 +90,12 @@ struct TargetArgs {
 
 pub(super) async fn restore(args: &RestoreArgs) -> anyhow::Result<ExitCode> {
     let config = Config::load(&args.target.config)?;
-    let source = backup::Source::fetch(&args.file, args.until, args.identity.as_deref())?;
+    let source = backup::Source::fetch(
+        &args.file,
+        args.until,
+        args.branch,
+        args.identity.as_deref(),
+    )?;
     let digest = source.digest();
     let ids = if args.node.is_empty() {
         config.nodes.iter().map(|node| node.id).collect()

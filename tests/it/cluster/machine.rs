@@ -46,12 +46,27 @@ impl Machine {
 
     /// The whole response to a stranger's request; empty if there is none.
     pub(super) fn get(&self, path: &str) -> String {
+        self.get_with(path, "")
+    }
+
+    /// The same with the operator token, or for `/metrics` with its own if there is one.
+    pub(super) fn get_as_operator(&self, path: &str) -> String {
+        let is_metrics = path == "/metrics" && self.path("metrics.token").exists();
+        let token = self.read(if is_metrics {
+            "metrics.token"
+        } else {
+            "operator.token"
+        });
+        self.get_with(path, &format!("Authorization: Bearer {}\r\n", token.trim()))
+    }
+
+    fn get_with(&self, path: &str, headers: &str) -> String {
         let mut response = String::new();
         let _ = TcpStream::connect(&self.http).and_then(|mut stream| {
             stream.set_read_timeout(Some(Duration::from_secs(10)))?;
             write!(
                 stream,
-                "GET {path} HTTP/1.1\r\nHost: {}\r\nConnection: close\r\n\r\n",
+                "GET {path} HTTP/1.1\r\nHost: {}\r\n{headers}Connection: close\r\n\r\n",
                 self.http
             )?;
             stream.read_to_string(&mut response)

@@ -5,6 +5,7 @@
 mod admin;
 mod archive;
 mod bookings;
+mod clones;
 mod commands;
 mod configuration;
 mod dev;

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use parking_lot::Mutex;
 
@@ -44,6 +44,16 @@ impl Cluster {
     }
 }
 
+/// Two a minute: for the real time since `began`, and for the part of a minute that [`Cluster::pass`] has skipped.
+fn allowed_since(began: Instant) -> usize {
+    let passed = began.elapsed() + MINUTE * 9 / 10;
+    passed
+        .as_millis()
+        .div_ceil(30_000)
+        .try_into()
+        .expect("a few")
+}
+
 async fn start(size: u64, bucket: Bucket) -> (Cluster, Arc<Mutex<Bucket>>) {
     let (url, bucket) = mock_s3::serve(bucket).await;
     let settings = format!(
@@ -67,11 +77,12 @@ async fn an_idle_cluster_sends_at_most_two_requests_a_minute_and_still_finds_a_l
     let leader = cluster.leader().await;
     let applied = cluster.series(leader, "mesto_raft_applied_index").await;
     bucket.lock().requests.clear();
-    cluster.pass(MINUTE + Duration::from_secs(5)).await;
+    let began = Instant::now();
+    cluster.pass(MINUTE).await;
     let has_checked = || async { !bucket.lock().requests.is_empty() };
     cluster.until("the leader checks", has_checked).await;
     let requests = bucket.lock().requests.clone();
-    assert!(matches!(requests.len(), 1 | 2), "{requests:?}");
+    assert!(requests.len() <= allowed_since(began), "{requests:?}");
     assert_eq!(
         cluster.series(leader, "mesto_raft_applied_index").await,
         applied
@@ -89,13 +100,17 @@ async fn a_write_every_ten_seconds_costs_few_listings_and_refused_puts_back_off(
     let (cluster, bucket) = start(3, Bucket::default()).await;
     cluster.known_to_be_shipped().await;
     bucket.lock().requests.clear();
+    let began = Instant::now();
     for number in 0..6 {
         cluster.space(&format!("house-{number}"), 1).await;
         cluster.known_to_be_shipped().await;
         cluster.pass(MINUTE / 6).await;
     }
     let requests = bucket.lock().requests.clone();
-    assert!(bucket.lock().count("LIST") <= 2, "{requests:?}");
+    assert!(
+        bucket.lock().count("LIST") <= allowed_since(began),
+        "{requests:?}"
+    );
     assert!(bucket.lock().count("PUT") >= 6, "{requests:?}");
     for id in cluster.ids() {
         assert!(!cluster.logged(id).contains("continuous backup is behind"));

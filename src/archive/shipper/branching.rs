@@ -1,0 +1,164 @@
+//! The shipper's choice of a folder, so that each folder holds one history. See [`crate::archive::branch`].
+//!
+//! A writer that finds somebody else's entries leaves the folder to them, and begins another with a new base. So neither spoils or
+//! stops the other's backup. Both raise the alarm for as long as the other's folder is there.
+
+use std::path::{Path, PathBuf};
+
+use mesto_service::clock;
+
+use super::{HEARING, Shipper};
+use crate::archive::branch::Branch;
+use crate::archive::inventory::Inventory;
+use crate::archive::marker::Marker;
+use crate::archive::peers::{self, Peers};
+use crate::archive::view::View;
+use crate::archive::{Archive, Location, Settings};
+
+pub(super) struct Branching {
+    cluster: String,
+    data_dir: PathBuf,
+    pub(super) branch: Branch,
+    /// The place that holds the folders.
+    root: Option<Archive>,
+    /// The folders with other histories of this cluster.
+    others: Vec<String>,
+}
+
+impl Branching {
+    pub(super) fn load(cluster: String, data_dir: &Path) -> Self {
+        Self {
+            branch: Branch::load(data_dir, &cluster),
+            cluster,
+            data_dir: data_dir.to_owned(),
+            root: None,
+            others: Vec::new(),
+        }
+    }
+
+    pub(super) fn location(&self, settings: &Settings) -> Location {
+        settings.location.join(&self.branch.folder)
+    }
+
+    /// Whether somebody else has written on in the folder that this node has left.
+    fn is_origin_taken(&self) -> bool {
+        let origin = self.branch.origin.as_ref();
+        origin.is_some_and(|origin| self.others.contains(origin))
+    }
+}
+
+impl Shipper {
+    /// Whether this is the only voter, at other addresses than its recorded ones. It may be a copy.
+    fn has_moved(&self) -> bool {
+        let is_only_voter = self.node.voters().iter().all(|voters| voters.len() == 1);
+        self.has_links() && is_only_voter && self.node.has_other_addresses()
+    }
+
+    /// Whether this node has moved, and is still in the folder of its recorded addresses.
+    pub(super) fn must_move_out(&self) -> bool {
+        self.has_moved() && self.branching.branch.origin.is_none()
+    }
+
+    /// Takes over a later branch from another voter.
+    pub(super) fn follow_branch(&mut self, peers: &Peers) -> anyhow::Result<()> {
+        let Branching {
+            branch, cluster, ..
+        } = &self.branching;
+        let theirs = peers
+            .notes
+            .iter()
+            .filter_map(|(_, note)| note.branch.as_ref());
+        match theirs
+            .filter(|it| *it > branch && it.belongs_to(cluster))
+            .max()
+        {
+            Some(later) => self.switch_to(later.clone()),
+            None => Ok(()),
+        }
+    }
+
+    /// Lists the cluster's folders, and raises or ends the alarm.
+    pub(super) fn look_for_branches(&mut self) -> anyhow::Result<()> {
+        let (settings, branching) = (&self.settings, &mut self.branching);
+        let root = match &branching.root {
+            Some(root) => root.clone(),
+            None => Archive::open(settings.location.clone(), &settings.s3)?,
+        };
+        let mut folders = branching.root.insert(root).folders_of(&branching.cluster)?;
+        let branch = &branching.branch;
+        let is_gone = !self.view.bases.is_empty() && !folders.contains(&branch.folder);
+        self.view.is_stale |= is_gone && self.damage.is_none();
+        folders.retain(|it| *it != branch.folder && !branch.earlier.contains(it));
+        if let Some(origin) = branch.origin.as_ref().filter(|it| folders.contains(it))
+            && !branching.is_origin_taken()
+        {
+            let end = Archive::open(settings.location.join(origin), &settings.s3)?.end()?;
+            if end.map(|(index, _)| index) <= branch.moved_at() {
+                folders.retain(|it| it != origin);
+            }
+        }
+        let message = (!folders.is_empty()).then(|| {
+            format!(
+                "the backup archive has another history of this cluster, in the folder {}: a copy of this machine has written to \
+                 the archive, or this one was put back from a copy. This node ships to the folder {}",
+                folders.join(" and "),
+                branch.folder
+            )
+        });
+        self.run.update(|_| self.node.set_second_writer(message));
+        branching.others = folders;
+        Ok(())
+    }
+
+    /// Changes the folder if this leader must not write on in it, or may go back. Returns whether it has.
+    pub(super) fn leave_folder(&mut self, peers: &Peers) -> anyhow::Result<bool> {
+        // Another voter may have begun a branch already.
+        let is_early = !peers.is_alone && clock::since(self.hearing_since) < HEARING;
+        if !self.has_links() || is_early {
+            return Ok(false);
+        }
+        let (branch, is_foreign) = (
+            self.branching.branch.clone(),
+            self.view.inventory.is_foreign(),
+        );
+        let next = if self.must_move_out() {
+            branch.moved(if is_foreign { 0 } else { self.view.end() })
+        } else if is_foreign {
+            branch.forked()
+        } else if let Some(origin) = branch.returned().filter(|_| !self.has_moved()) {
+            self.look_for_branches()?;
+            if self.branching.is_origin_taken() {
+                branch.settled()
+            } else {
+                origin
+            }
+        } else {
+            return Ok(false);
+        };
+        // A new folder has no base that would keep a node without the key from writing in clear.
+        if self.may_write(peers)? {
+            self.switch_to(next)?;
+            // The folder before was there, so the volume is mounted.
+            self.marker.iter_mut().try_for_each(|it| it.check(true))?;
+        }
+        Ok(true)
+    }
+
+    fn switch_to(&mut self, branch: Branch) -> anyhow::Result<()> {
+        // A base that is being written belongs to the folder before.
+        drop(self.maintenance.finish());
+        let data_dir = self.branching.data_dir.clone();
+        branch.store(&data_dir)?;
+        (self.branching.branch, self.branching.others) = (branch, Vec::new());
+        self.location = self.branching.location(&self.settings);
+        tracing::warn!(archive = %self.location, "continuous backup goes on in another folder");
+        if let Location::Directory(folder) = &self.location {
+            self.marker = Some(Marker::new(folder, &data_dir));
+        }
+        self.place = peers::place(&self.location, &self.settings.s3);
+        let mut inventory = Inventory::load(&data_dir, &self.place);
+        inventory.clear();
+        (self.view, self.archive, self.damage) = (View::new(inventory), None, None);
+        Ok(())
+    }
+}

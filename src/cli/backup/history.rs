@@ -1,0 +1,274 @@
+//! The choice of what to restore from an archive: the folder, the branch within it, and the base.
+
+use anyhow::{Context as _, bail, ensure};
+use mesto_raft::INDEX_LEAP;
+
+use super::source::fetch_segment;
+use super::until::Until;
+use super::{local_s3_options, show_time};
+use crate::archive::{Archive, Base, Catalog, FolderName, Identities, Location, Segment};
+use crate::cli::say;
+
+/// If a moved node has written for this much longer than the node at its recorded addresses, it may be the real one.
+const MOVED_LEAD_MS: u64 = 24 * 3_600_000;
+
+/// One folder of an archive, which has at least one base.
+pub(super) struct History {
+    pub(super) archive: Archive,
+    pub(super) bases: Vec<Base>,
+}
+
+impl History {
+    /// The histories at a location, in the order in which they began. There is at least one.
+    pub(super) fn find(location: &Location) -> anyhow::Result<Vec<Self>> {
+        let mut found = Vec::new();
+        for archive in Archive::find(location, &local_s3_options())? {
+            let bases = archive.bases()?;
+            if !bases.is_empty() {
+                found.push(Self { archive, bases });
+            } else if archive.has_segments()? {
+                // Passing it over would restore an earlier cluster without a word.
+                bail!(
+                    "{} has log files but no base: put its base back, or name another cluster's folder",
+                    archive.location
+                );
+            }
+        }
+        if found.is_empty() {
+            bail!(
+                "{location} has no base of a continuous backup: name the place that `to` under [backup] names"
+            );
+        }
+        found.sort_by_key(|history| history.bases[0].written_ms);
+        Ok(found)
+    }
+
+    /// Chooses the history that contains the requested time. With several clusters, that is the last one to begin before that
+    /// time, provided that it was restored after the others had ended. Otherwise, as with a test copy beside a live cluster,
+    /// the operator must choose.
+    pub(super) fn choose(location: &Location, until: Option<Until>) -> anyhow::Result<Self> {
+        let mut found = Self::find(location)?;
+        if found.len() == 1 {
+            return Ok(found.remove(0));
+        }
+        let mut spans = Vec::new();
+        let mut list = String::new();
+        for Self { archive, bases } in &found {
+            let (first, end) = (&bases[0], archive.catalog(&bases[bases.len() - 1..])?);
+            let span = Span {
+                name: FolderName::parse(archive.location.name()),
+                indexes: (first.index, end.last_index()),
+                times_ms: (first.written_ms, end.last_time_ms()),
+            };
+            list += &format!(
+                "\n  {}: begun at {}, last write at {}, indexes {} to {}",
+                archive.location,
+                show_time(span.times_ms.0),
+                show_time(span.times_ms.1),
+                span.indexes.0,
+                span.indexes.1
+            );
+            spans.push(span);
+        }
+        let chosen = choose(&spans, until).with_context(|| {
+            format!(
+                "{location} has the archives of several clusters, or of copies of one; name the folder to restore:{list}"
+            )
+        })?;
+        say(&format!(
+            "{location} has the archives of several clusters, or of copies of one:{list}"
+        ));
+        Ok(found.remove(chosen))
+    }
+
+    /// The files from the base number `first` on: one catalog, or one for each writer if two have shipped to this folder at once.
+    /// Also returns the index at which those differ.
+    pub(super) fn branches(
+        &self,
+        first: usize,
+        identities: &Identities,
+    ) -> anyhow::Result<(Vec<Catalog>, Option<u64>)> {
+        let fetch = |listed: &Segment| {
+            let (segment, _) = fetch_segment(&self.archive, listed, identities).ok()?;
+            let entries = (listed.first..=listed.last).map(|index| segment.entry(index));
+            entries.map(|entry| entry.map(<[u8]>::to_vec)).collect()
+        };
+        // Either writer may have written the first base, so the search begins before it.
+        let mut catalog = self
+            .archive
+            .catalog(&self.bases[first.saturating_sub(1)..])?;
+        if catalog.first_fork(&fetch).is_none() {
+            catalog.bases = self.bases[first..].to_vec();
+            return Ok((vec![catalog], None));
+        }
+        let whole = self.archive.catalog(&self.bases)?;
+        let fork = whole.first_fork(&fetch);
+        let branches = whole.into_histories(&fetch);
+        ensure!(
+            !branches.is_empty() && branches.iter().all(|it| !it.bases.is_empty()),
+            "{} has files of two writers, and no base from before they differ: name another folder",
+            self.archive.location
+        );
+        Ok((branches, fork))
+    }
+
+    /// The files that lead to the moment, beginning with the base to restore. `branch` counts from 1.
+    pub(super) fn catalog_for(
+        &self,
+        until: Option<Until>,
+        branch: Option<usize>,
+        identities: &Identities,
+    ) -> anyhow::Result<Catalog> {
+        let first = self.base_for(&self.bases, until)?;
+        let (mut branches, fork) = self.branches(first, identities)?;
+        let target = match until {
+            Some(Until::Index(index)) => Some(index),
+            Some(Until::Time(_)) => self.bases.get(first + 1).map(|next| next.index),
+            None => None,
+        };
+        let is_clear = fork.is_none_or(|fork| target.is_some_and(|target| target < fork));
+        let chosen = branch.or(is_clear.then_some(1));
+        let Some(number) = chosen.filter(|number| (1..=branches.len()).contains(number)) else {
+            let location = &self.archive.location;
+            let fork =
+                fork.with_context(|| format!("{location} has one history: leave out --branch"))?;
+            let list = branches.iter().zip(1..).map(|(it, number)| {
+                let (time, index) = (show_time(it.last_time_ms()), it.last_index());
+                format!("\n  --branch {number}: last write at {time}, index {index}")
+            });
+            bail!(
+                "a machine and its copy have both written to {location}, and differ from index {fork} on. Choose one, or restore \
+                 what they share with --until {}:{}",
+                fork - 1,
+                String::from_iter(list)
+            );
+        };
+        let mut catalog = branches.swap_remove(number - 1);
+        catalog.bases.drain(..self.base_for(&catalog.bases, until)?);
+        Ok(catalog)
+    }
+
+    /// The position of the newest of `bases` from which the moment can be reached.
+    fn base_for(&self, bases: &[Base], until: Option<Until>) -> anyhow::Result<usize> {
+        let is_early_enough = |base: &Base| match until {
+            None => true,
+            Some(Until::Index(index)) => base.index <= index,
+            Some(Until::Time(time_ms)) => base.time_ms <= time_ms,
+        };
+        bases.iter().rposition(is_early_enough).with_context(|| {
+            format!(
+                "{} does not reach back so far: it begins at index {}, {}",
+                self.archive.location,
+                bases[0].index,
+                show_time(bases[0].begins_ms())
+            )
+        })
+    }
+}
+
+/// The start and end of a history.
+#[derive(Clone, Copy)]
+struct Span<'a> {
+    name: Option<FolderName<'a>>,
+    indexes: (u64, u64),
+    times_ms: (u64, u64),
+}
+
+impl Span<'_> {
+    fn is_same_cluster(&self, other: &Self) -> bool {
+        (self.name.zip(other.name)).is_some_and(|(own, other)| own.cluster == other.cluster)
+    }
+
+    /// Whether this is the history of a node that had moved, and `other` went on at the recorded addresses.
+    fn is_copy_of(&self, other: &Self) -> bool {
+        let moved_at = |span: &Self| span.name?.moved_at;
+        self.is_same_cluster(other)
+            && moved_at(other).is_none()
+            && moved_at(self).is_some_and(|index| other.indexes.1 > index)
+            && self.times_ms.1 <= other.times_ms.1 + MOVED_LEAD_MS
+    }
+}
+
+/// The position of the history to restore, if that is clear.
+fn choose(spans: &[Span<'_>], until: Option<Until>) -> Option<usize> {
+    let is_real = |(_, span): &(usize, Span<'_>)| !spans.iter().any(|other| span.is_copy_of(other));
+    let real = spans.iter().copied().enumerate().filter(is_real);
+    let (positions, real): (Vec<_>, Vec<_>) = real.unzip();
+    if let [only] = positions[..] {
+        return Some(only);
+    }
+    choose_successor(&real, until).map(|at| positions[at])
+}
+
+fn choose_successor(spans: &[Span<'_>], until: Option<Until>) -> Option<usize> {
+    let begun = match until {
+        Some(Until::Index(index)) => {
+            let has = |span: &Span<'_>| (span.indexes.0..=span.indexes.1).contains(&index);
+            let first = spans.iter().position(has);
+            return first.filter(|_| first == spans.iter().rposition(has));
+        }
+        Some(Until::Time(time_ms)) => spans.partition_point(|span| span.times_ms.0 <= time_ms),
+        None => spans.len(),
+    };
+    let (newest, earlier) = spans[..begun.max(1)].split_last()?;
+    let follows = |old: &Span<'_>| {
+        old.times_ms.1 <= newest.times_ms.0
+            && newest.indexes.0 >= INDEX_LEAP
+            && !old.is_same_cluster(newest)
+    };
+    earlier.iter().all(follows).then_some(earlier.len())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn of_one_clusters_folders_only_that_of_the_recorded_addresses_is_chosen() {
+        let span = |moved_at, last, times_ms| Span {
+            name: Some(FolderName {
+                cluster: "same",
+                moved_at,
+            }),
+            indexes: (INDEX_LEAP, INDEX_LEAP + last),
+            times_ms,
+        };
+        let (original, moved) = (span(None, 50, (100, 200)), Some(INDEX_LEAP + 49));
+        for (other, chosen) in [
+            (span(moved, 90, (300, 400)), Some(0)),
+            // The original has not written since, or not for a day. The node may have moved for good.
+            (span(Some(INDEX_LEAP + 50), 90, (300, 400)), None),
+            (span(moved, 90, (300, 2 * MOVED_LEAD_MS)), None),
+            (span(None, 90, (300, 400)), None),
+        ] {
+            assert_eq!(choose(&[original, other], None), chosen);
+        }
+    }
+
+    #[test]
+    fn cluster_is_chosen_only_if_it_replaced_the_others() {
+        let span = |first, times_ms| Span {
+            name: None,
+            indexes: (first, first + 50),
+            times_ms,
+        };
+        let old = || span(1, (100, 200));
+        let restored = [old(), span(2 * INDEX_LEAP, (300, 400))];
+        for (until, chosen) in [
+            (None, Some(1)),
+            (Some(Until::Time(50)), Some(0)),
+            (Some(Until::Time(299)), Some(0)),
+            (Some(Until::Time(300)), Some(1)),
+            (Some(Until::Index(51)), Some(0)),
+            (Some(Until::Index(52)), None),
+        ] {
+            assert_eq!(choose(&restored, until), chosen, "{until:?}");
+        }
+        let beside = [old(), span(2 * INDEX_LEAP, (150, 400))];
+        assert_eq!(choose(&beside, None), None);
+        assert_eq!(choose(&beside, Some(Until::Time(120))), Some(0));
+        let empty = [old(), span(1, (300, 400))];
+        assert_eq!(choose(&empty, None), None);
+        assert_eq!(choose(&empty, Some(Until::Index(9))), None);
+    }
+}
