@@ -78,6 +78,8 @@ events! {
     Wiped = "disk: wiped under its old id, refused";
     OldCopy = "disk: put back from an older copy";
     // Operators.
+    Clone = "machine: a clone started";
+    StrangerServes = "machine: a stranger seen serving at a member's address";
     RolledBack = "upgrade: a node got the old build again";
     UpgradeRefused = "upgrade: refused";
     UpgradePending = "upgrade: a new command refused before it";

@@ -8,6 +8,7 @@ mod builds;
 mod disks;
 mod links;
 mod members;
+mod outsiders;
 mod processes;
 mod wrong_clocks;
 
@@ -59,6 +60,8 @@ enum Later {
     StopCopied(NodeId),
     /// Put the copy in the place of its node's disk, and start the node.
     PutBack,
+    /// Start the clone with this number.
+    StartClone(usize),
 }
 
 /// A fault that a node is allowed to stop for.
@@ -99,6 +102,8 @@ pub(crate) struct FaultInjector {
     latest_right_ms: u64,
     /// A copy of a follower's disk, with the term and the leader of that moment.
     copy: Option<(NodeId, MemoryDisk, (u64, Option<NodeId>))>,
+    clones: Vec<Machine>,
+    stranger: Option<Machine>,
 }
 
 impl FaultInjector {
@@ -122,6 +127,8 @@ impl FaultInjector {
             next_wrong_clock_ms: 0,
             latest_right_ms: 0,
             copy: None,
+            clones: Vec::new(),
+            stranger: None,
         }
     }
 
@@ -202,6 +209,7 @@ impl World {
                 self.later(200, Later::PutBack);
             }
             Later::PutBack => self.put_back(),
+            Later::StartClone(number) => self.start_clone(number),
         }
     }
 
@@ -266,6 +274,8 @@ impl World {
             Fault::DamageSnapshot => self.damage_snapshot(),
             Fault::Wipe => self.wipe(),
             Fault::OldCopy => self.copy_disk(),
+            Fault::Clone => self.clone_machine(),
+            Fault::Stranger => self.let_stranger_in(),
             Fault::DistantPeers => self.move_apart(),
             Fault::WrongClock => self.set_clock_wrong(),
             Fault::Upgrade => self.begin_upgrade(),
@@ -298,6 +308,9 @@ impl World {
             self.restart_with(id, Build::New);
         }
         self.injector.later.clear();
+        if let Some(id) = self.injector.stranger.as_ref().map(|it| it.id) {
+            self.evict_stranger(id);
+        }
         self.set_clock_right();
         self.net.calm();
         let ids: Vec<_> = self.machines.keys().copied().collect();

@@ -8,6 +8,7 @@ mod blocking;
 mod configurator;
 mod control;
 pub(crate) mod routes;
+mod transport;
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -17,13 +18,11 @@ use std::time::Duration;
 
 use axum::Router;
 use bytes::Bytes;
-use futures_util::FutureExt;
-use futures_util::future::BoxFuture;
 use mesto::node::{BookingApp, ClusterReplica};
 use mesto_booking::format::OLDEST;
 use mesto_raft::{
-    Address, App, Blocking, ClusterKey, Lane, Node, NodeId, NodeParts, Receive, Stamp, StorageId,
-    Transport, TransportError, Tuning, random_u128,
+    Address, App, Blocking, ClusterKey, Node, NodeId, NodeParts, Receive, Stamp, StorageId,
+    TransportError, Tuning, random_u128,
 };
 use mesto_service::{
     Parts, Service,
@@ -39,11 +38,12 @@ use parking_lot::Mutex;
 use prometheus_client::registry::Registry;
 use tokio::runtime::{Builder, RngSeed, Runtime, UnhandledPanic};
 use tokio::sync::mpsc::UnboundedReceiver;
-use tokio::sync::{oneshot, watch};
+use tokio::sync::watch;
 
 use self::blocking::Gate;
 use self::configurator::SimConfigurator;
 use self::control::SimControl;
+use self::transport::{Calls, SimTransport};
 use crate::applied::{AppliedLog, RecordingApp};
 use crate::bugs::Bug;
 use crate::clock::WallClock;
@@ -97,8 +97,19 @@ impl App for OldApp {
     }
 }
 
+/// Whose a machine is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Role {
+    Member,
+    /// A copy of a member's machine, at this other place on the network.
+    Clone(Host),
+    /// A new machine at a member's address, with a secret and an empty cluster of its own.
+    Stranger,
+}
+
 pub(crate) struct Machine {
     pub(crate) id: NodeId,
+    pub(crate) role: Role,
     pub(crate) build: Build,
     pub(crate) disk: MemoryDisk,
     pub(crate) read_faults: ReadFaults,
@@ -160,6 +171,7 @@ impl Machine {
     pub(crate) fn new(site: &Site, id: NodeId) -> Self {
         Self {
             id,
+            role: Role::Member,
             build: Build::New,
             disk: MemoryDisk::new(),
             read_faults: ReadFaults::default(),
@@ -170,6 +182,13 @@ impl Machine {
             paused: false,
             site: site.clone(),
             incarnations: 0,
+        }
+    }
+
+    fn host(&self) -> Host {
+        match self.role {
+            Role::Clone(host) => host,
+            Role::Member | Role::Stranger => self.id,
         }
     }
 
@@ -188,11 +207,12 @@ impl Machine {
             &format!("process {} {}", self.id, self.incarnations),
         )
         .next();
-        self.site.net.power_on(self.id);
+        self.site.net.power_on(self.host());
         note!(
             self.site.shared,
-            "node {} starts, the {}. time",
+            "node {} ({:?}) starts, the {}. time",
             self.id,
+            self.role,
             self.incarnations
         );
         if let Some(bug) = self.site.bug {
@@ -204,10 +224,12 @@ impl Machine {
             .build()
             .expect("a runtime without I/O needs nothing of the system");
         let slot = Arc::new(Mutex::new(Slot::default()));
-        let arriving = self.site.net.listen(self.id);
+        let arriving = self.site.net.listen(self.host());
         let life = ProcessContext {
             site: self.site.clone(),
             id: self.id,
+            host: self.host(),
+            role: self.role,
             seed,
             clock: self.clock.clone(),
             slot: Arc::clone(&slot),
@@ -242,7 +264,7 @@ impl Machine {
             Build::Old => Arc::new(OldApp),
             Build::New => Arc::new(BookingApp),
         };
-        NodeParts {
+        let parts = NodeParts {
             id: self.id,
             storage_id: self.storage,
             engine: match bug {
@@ -265,7 +287,7 @@ impl Machine {
                 ..StateOptions::default()
             },
             transport: Arc::new(SimTransport {
-                from: self.id,
+                from: self.host(),
                 net: Arc::clone(&self.site.net),
                 calls: Arc::clone(&life.calls),
                 shared: Arc::clone(&self.site.shared),
@@ -281,7 +303,7 @@ impl Machine {
                     Some(bug) => bug.app(app, self.id, self.clock.clone()),
                     None => app,
                 },
-                node: self.id,
+                node: self.host(),
                 applied_log: Arc::clone(applied_log),
             }),
             tuning: Tuning {
@@ -298,6 +320,15 @@ impl Machine {
                 planted_bug_leader_restore: *bug == Some(Bug::LeaderRestore),
                 ..Tuning::default()
             },
+        };
+        if self.role != Role::Stranger {
+            return parts;
+        }
+        NodeParts {
+            key: ClusterKey::from_secret(b"the secret of a stranger"),
+            configured: BTreeMap::from([(self.id, place(self.id))]),
+            app: Arc::new(BookingApp),
+            ..parts
         }
     }
 
@@ -338,7 +369,7 @@ impl Machine {
     }
 
     fn end(&mut self, powered: bool) -> bool {
-        self.site.net.close(self.id, powered);
+        self.site.net.close(self.host(), powered);
         self.paused = false;
         let Some(process) = self.process.take() else {
             return false;
@@ -415,12 +446,12 @@ pub(crate) fn runtime_builder(seed: u64) -> Builder {
     builder
 }
 
-type Calls = Arc<Mutex<BTreeMap<u64, oneshot::Sender<Result<Bytes, TransportError>>>>>;
-
 /// One life of a process.
 struct ProcessContext {
     site: Site,
     id: NodeId,
+    host: Host,
+    role: Role,
     seed: u64,
     clock: WallClock,
     slot: Arc<Mutex<Slot>>,
@@ -440,6 +471,14 @@ impl ProcessContext {
         let receiver = node.receiver();
         let running = self.serve(node.clone());
         self.slot.lock().running = Some(running.clone());
+        let (starting, id, role) = (node.clone(), self.id, self.role);
+        tokio::spawn(async move {
+            starting.check_health().await;
+            if role == Role::Stranger {
+                // It is refused if a member has called.
+                let _ = starting.initialize(BTreeMap::from([(id, place(id))])).await;
+            }
+        });
         let failed = async move { node.failed().await };
         tokio::pin!(failed);
         loop {
@@ -459,7 +498,7 @@ impl ProcessContext {
             self.slot.lock().ended
         );
         // The process ends, so nobody listens any more.
-        self.site.net.close(self.id, true);
+        self.site.net.close(self.host, true);
     }
 
     fn serve(&self, node: Node) -> Running {
@@ -505,8 +544,6 @@ impl ProcessContext {
             cluster,
             shared: Arc::clone(&self.site.shared),
         });
-        // It ends with the process, whose runtime this is.
-        tokio::spawn(Arc::clone(&service).run_timers());
         let (stop_mail, mail_stopped) = watch::channel(false);
         let mailer = Mailer {
             service: Arc::clone(&service),
@@ -519,8 +556,12 @@ impl ProcessContext {
             service: Arc::clone(&service),
             client: Arc::clone(&self.site.shared.receiver) as _,
         };
-        tokio::spawn(dispatcher.run(mail_stopped.clone()));
-        tokio::spawn(mailer.run(mail_stopped));
+        // All machines share the queue of emails, which is the members' alone. The tasks end with the process.
+        if self.role == Role::Member {
+            tokio::spawn(Arc::clone(&service).run_timers());
+            tokio::spawn(dispatcher.run(mail_stopped.clone()));
+            tokio::spawn(mailer.run(mail_stopped));
+        }
         let router = mesto_api::router(
             Arc::clone(&service),
             Some(control),
@@ -538,7 +579,7 @@ impl ProcessContext {
 
     fn take(&self, packet: Packet, receiver: &Arc<dyn Receive>, router: &Router) {
         let Packet { from, payload, .. } = packet;
-        let (us, net) = (self.id, Arc::clone(&self.site.net));
+        let (us, net) = (self.host, Arc::clone(&self.site.net));
         match payload {
             Payload::Call { call, frame, .. } => {
                 let receiver = Arc::clone(receiver);
@@ -546,6 +587,14 @@ impl ProcessContext {
                     let frame = receiver.receive(frame).await;
                     net.send(us, from, Payload::Answer { call, frame });
                 });
+            }
+            Payload::Ask { call, question } => {
+                let frame = receiver.announce(&question);
+                net.send(us, from, Payload::Answer { call, frame });
+            }
+            // The clients' history is that of one cluster.
+            Payload::Request { call, .. } if self.role == Role::Stranger => {
+                net.send(us, from, Payload::Refused { call });
             }
             Payload::Request { call, request } => {
                 let router = router.clone();
@@ -574,61 +623,5 @@ impl ProcessContext {
             // The caller may have stopped waiting.
             let _ = waiting.send(answer);
         }
-    }
-}
-
-/// A node's way to its peers.
-struct SimTransport {
-    from: Host,
-    net: Arc<Net>,
-    calls: Calls,
-    shared: Arc<Shared>,
-}
-
-/// Forgets a call that nobody waits for any more.
-struct Waiting<'a> {
-    calls: &'a Calls,
-    call: u64,
-}
-
-impl Drop for Waiting<'_> {
-    fn drop(&mut self) {
-        self.calls.lock().remove(&self.call);
-    }
-}
-
-impl Transport for SimTransport {
-    fn call<'a>(
-        &'a self,
-        lane: Lane,
-        address: &'a str,
-        frame: Bytes,
-        timeout: Duration,
-    ) -> BoxFuture<'a, Result<Bytes, TransportError>> {
-        async move {
-            let to = address
-                .strip_prefix("node-")
-                .and_then(|rest| rest.split(':').next())
-                .and_then(|number| number.parse::<Host>().ok())
-                .expect("every address in the simulation is a node's");
-            if to == self.from {
-                self.shared
-                    .fail("no panic", format!("node {to} calls itself"));
-            }
-            let call = self.net.number();
-            let (sender, answer) = oneshot::channel();
-            self.calls.lock().insert(call, sender);
-            let _waiting = Waiting {
-                calls: &self.calls,
-                call,
-            };
-            self.net
-                .send(self.from, to, Payload::Call { call, lane, frame });
-            match tokio::time::timeout(timeout, answer).await {
-                Ok(Ok(answer)) => answer,
-                Ok(Err(_)) | Err(_) => Err(TransportError::Lost(address.to_owned())),
-            }
-        }
-        .boxed()
     }
 }

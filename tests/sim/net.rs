@@ -30,7 +30,7 @@ use crate::plan::NetworkPlan;
 use crate::rng::Rng;
 use crate::shared::Shared;
 
-/// A machine on the network: a node by its id, or [`CLIENTS`].
+/// A machine on the network: a node by its id, the copy of a node, or [`CLIENTS`].
 pub(crate) type Host = u64;
 /// Where all clients are.
 pub(crate) const CLIENTS: Host = 0;
@@ -53,7 +53,12 @@ pub(crate) enum Payload {
         lane: Lane,
         frame: Bytes,
     },
-    /// Its answer; nothing where the frame was not authentic.
+    /// A question for a node's announcement.
+    Ask {
+        call: u64,
+        question: Bytes,
+    },
+    /// The answer to either; nothing where the frame was not authentic.
     Answer {
         call: u64,
         frame: Option<Bytes>,
@@ -305,14 +310,21 @@ impl Net {
             return;
         };
         let refused = match (&port.inbox, &packet.payload) {
-            (_, Payload::Call { .. }) if table.refusing.contains(&direction) => true,
+            (_, Payload::Call { .. } | Payload::Ask { .. })
+                if table.refusing.contains(&direction) =>
+            {
+                true
+            }
             (Some(inbox), _) => inbox.send(packet.clone()).is_err(),
             (None, _) => true,
         };
         let powered = port.powered;
         drop(table);
-        if let (true, true, Payload::Call { call, .. } | Payload::Request { call, .. }) =
-            (refused, powered, &packet.payload)
+        if let (
+            true,
+            true,
+            Payload::Call { call, .. } | Payload::Ask { call, .. } | Payload::Request { call, .. },
+        ) = (refused, powered, &packet.payload)
         {
             self.send(host, packet.from, Payload::Refused { call: *call });
         }
@@ -327,7 +339,7 @@ impl Payload {
         match self {
             Self::Call { lane, .. } => *lane != Lane::Forward,
             Self::Answer { .. } | Self::Refused { .. } => true,
-            Self::Request { .. } | Self::Response { .. } => false,
+            Self::Ask { .. } | Self::Request { .. } | Self::Response { .. } => false,
         }
     }
 }
@@ -351,6 +363,7 @@ impl std::fmt::Display for Payload {
                     hash(frame)
                 )
             }
+            Self::Ask { call, question } => write!(f, "ask {call} {:08x}", hash(question)),
             Self::Answer { call, frame } => {
                 let frame = frame.as_deref().unwrap_or_default();
                 write!(f, "answer {call} {} {:08x}", frame.len(), hash(frame))

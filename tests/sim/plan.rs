@@ -58,6 +58,8 @@ faults! {
     OldCopy = "old-copy";
     Upgrade = "upgrade";
     Refusals = "refusals";
+    Clone = "clone";
+    Stranger = "stranger";
 }
 
 impl Fault {
@@ -73,9 +75,9 @@ impl Fault {
         )
     }
 
-    fn stream<'a>(self, common: &'a mut Rng, refusals: &'a mut Rng) -> &'a mut Rng {
-        if self == Self::Refusals {
-            refusals
+    fn stream<'a>(self, common: &'a mut Rng, later: &'a mut Rng) -> &'a mut Rng {
+        if self >= Self::Refusals {
+            later
         } else {
             common
         }
@@ -87,7 +89,7 @@ impl Fault {
             Self::Crash | Self::PowerCut | Self::PartitionLeader | Self::PauseLeader => 3,
             // These often find the cluster in a state in which they do nothing.
             Self::Upgrade | Self::OldCopy => 6,
-            Self::Transfer | Self::Snapshot | Self::Membership => 2,
+            Self::Transfer | Self::Snapshot | Self::Membership | Self::Clone => 2,
             _ => 1,
         }
     }
@@ -181,10 +183,10 @@ impl Plan {
         let quiet = rng.chance(0.02);
         let part = 0.15 + 0.5 * rng.unit();
         // A stream of its own, so that the seeds in `regressions.txt` keep the rest of their plans.
-        let mut refusals = Rng::new(seed, "refusals");
+        let mut later = Rng::new(seed, "refusals");
         let mut enabled = Vec::new();
         for fault in Fault::ALL {
-            let drawn = fault.stream(&mut rng, &mut refusals).chance(part) && !quiet;
+            let drawn = fault.stream(&mut rng, &mut later).chance(part) && !quiet;
             let wanted = chosen.map_or(drawn, |chosen| chosen.contains(fault));
             if wanted {
                 enabled.push(*fault);
@@ -192,7 +194,7 @@ impl Plan {
         }
         let mut events = Vec::new();
         for fault in Fault::ALL {
-            let weight = fault.weight() * fault.stream(&mut rng, &mut refusals).between(1, 4);
+            let weight = fault.weight() * fault.stream(&mut rng, &mut later).between(1, 4);
             if enabled.contains(fault) && !fault.is_ambient() {
                 events.push((weight, *fault));
             }

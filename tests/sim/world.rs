@@ -279,6 +279,7 @@ impl World {
                 machine.step(TICK_US);
             }
         }
+        self.step_outsiders(TICK_US);
         self.client_runtime.step(TICK_US);
         self.check_exits();
         self.do_what_is_due();
@@ -286,6 +287,7 @@ impl World {
             self.invariants.look(&self.machines);
             self.check_time();
             self.check_read_only();
+            self.check_outsiders();
             let leader = self.leader();
             self.clients.note_leader(leader);
             self.note_voters(leader);

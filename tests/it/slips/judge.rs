@@ -35,6 +35,12 @@ pub(super) struct Judge {
     /// The last booking, as long as a node of its cluster has answered ever since.
     holder: Option<Booking>,
     met_at: Option<Instant>,
+    /// The machines on which `init` has run, until their cluster is heard.
+    initialized: BTreeSet<u64>,
+    /// The clusters that began so. They share neither a secret nor an address list with the others.
+    strangers: BTreeSet<String>,
+    /// The strangers that had accounts before they met another cluster. Its claim is unproven, so it cannot stop them.
+    unstoppable: BTreeSet<String>,
     pub(super) violation: Option<String>,
 }
 
@@ -48,7 +54,27 @@ impl Judge {
         }
     }
 
+    pub(super) fn note_init(&mut self, machine: u64) {
+        self.initialized.insert(machine);
+    }
+
+    fn has_booked(&self, cluster: &str) -> bool {
+        self.bookings.iter().any(|it| it.cluster == cluster)
+    }
+
+    fn is_stranger(&self, cluster: &str) -> bool {
+        self.strangers.iter().any(|it| self.descends(cluster, it))
+    }
+
     pub(super) fn hear(&mut self, machine: u64, cluster: Option<&str>) {
+        if let Some(cluster) = cluster.filter(|_| !self.silenced.contains(&machine))
+            && self.initialized.remove(&machine)
+            && !(self.bookings.is_empty()
+                || self.has_booked(cluster)
+                || self.origins.contains_key(cluster))
+        {
+            self.strangers.insert(cluster.to_owned());
+        }
         match cluster.filter(|_| !self.silenced.contains(&machine)) {
             Some(cluster) => self.heard.insert(machine, cluster.to_owned()),
             None => self.heard.remove(&machine),
@@ -82,7 +108,14 @@ impl Judge {
                 .get(&new.cluster)
                 .is_some_and(|it| it.at > old.at);
             let has_just_met = self.met_at.is_some_and(|at| new.at < at + GRACE);
-            if !is_later_restore && !has_just_met && !self.descends(&new.cluster, &old.cluster) {
+            if self.is_stranger(&new.cluster) && self.has_booked(&new.cluster) {
+                self.unstoppable.insert(new.cluster.clone());
+            }
+            let is_excused = has_just_met
+                || [old, &new]
+                    .iter()
+                    .any(|it| self.unstoppable.contains(&it.cluster));
+            if !is_later_restore && !is_excused && !self.descends(&new.cluster, &old.cluster) {
                 self.violation.get_or_insert(format!(
                     "two clusters book: {} booked {}, and {:.1?} later {} booked {}; the machines run {:?}",
                     old.cluster, old.cell, new.at - old.at, new.cluster, new.cell, self.heard
@@ -103,6 +136,14 @@ impl Judge {
     pub(super) fn booking_since(&self, moment: Instant) -> BTreeSet<String> {
         let recent = self.bookings.iter().filter(|it| it.at > moment);
         recent.map(|it| it.cluster.clone()).collect()
+    }
+
+    /// Whether at most one cluster that can be stopped has booked since a moment.
+    pub(super) fn is_settled_since(&self, moment: Instant) -> bool {
+        self.booking_since(moment)
+            .difference(&self.unstoppable)
+            .count()
+            <= 1
     }
 
     /// The bookings that a cluster must have: its own, and its parent's up to the index that the restore printed.

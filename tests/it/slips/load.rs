@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use jiff::{SignedDuration, Timestamp};
@@ -26,6 +27,8 @@ pub(super) struct Client {
     pub(super) token_file: PathBuf,
     /// Held during each booking and each start, so that no booking counts for the cluster of an earlier process.
     pub(super) process: Arc<tokio::sync::Mutex<()>>,
+    /// Whether it leaves its machine's cluster as empty as it is.
+    pub(super) is_idle: Arc<AtomicBool>,
 }
 
 pub(super) fn text(value: &Value) -> String {
@@ -84,7 +87,9 @@ impl Client {
             let view = self.get("/cluster").await.unwrap_or_default();
             let cluster = view["cluster"].as_str();
             judge.lock().hear(self.machine, cluster);
-            let Some(cluster) = cluster else { continue };
+            let Some(cluster) = cluster.filter(|_| !self.is_idle.load(Ordering::Relaxed)) else {
+                continue;
+            };
             if session
                 .as_ref()
                 .is_none_or(|it| it.cluster != cluster || it.at.elapsed() > SESSION)

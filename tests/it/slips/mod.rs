@@ -3,6 +3,7 @@
 mod archive;
 mod judge;
 mod load;
+mod outsiders;
 mod plan;
 mod repair;
 mod site;

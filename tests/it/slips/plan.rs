@@ -24,12 +24,14 @@ pub(super) enum Kind {
     ClockAhead,
     DamageStore,
     DamageArchive,
+    CloneMachine,
+    Stranger,
 }
 
 use Kind::*;
 
 impl Kind {
-    pub(super) const ALL: [Self; 17] = [
+    pub(super) const ALL: [Self; 19] = [
         Restore,
         RestoreUntil,
         InitAndRestore,
@@ -47,6 +49,8 @@ impl Kind {
         ClockAhead,
         DamageStore,
         DamageArchive,
+        CloneMachine,
+        Stranger,
     ];
 
     /// Whether the slip can only begin a round. The product bears these only while the other two nodes are sound.
@@ -128,7 +132,7 @@ pub(super) fn draw(seed: u64) -> Vec<Round> {
         for _ in 0..rng.below(3) {
             let kind = *rng.pick(&later);
             // Two clusters that `init` makes on empty machines know nothing of each other.
-            if kind != Init || round.iter().all(|slip| slip.kind != Init) {
+            if kind != Init || !round.iter().any(|it| matches!(it.kind, Init | Stranger)) {
                 round.push(draw_slip(kind, &mut rng));
             }
         }

@@ -32,7 +32,7 @@ impl Site {
         loop {
             let since = Instant::now();
             self.wait(SETTLED).await;
-            if self.judge.lock().booking_since(since).len() <= 1 {
+            if self.judge.lock().is_settled_since(since) {
                 break;
             }
         }
@@ -41,7 +41,7 @@ impl Site {
         }
     }
 
-    async fn await_booking(&self, what: &str) {
+    pub(super) async fn await_booking(&self, what: &str) {
         let since = Instant::now();
         let books = async |site: &Self| {
             site.judge

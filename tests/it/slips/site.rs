@@ -23,6 +23,8 @@ use crate::rng::Rng;
 pub(super) const MACHINES: [u64; 3] = [1, 2, 3];
 /// Not a machine, but a copy of the first one's folder from before its first start.
 pub(super) const SAFE: u64 = 0;
+/// The machine of a clone. No client uses it.
+pub(super) const CLONE: u64 = 4;
 /// How long anything may take that must happen.
 pub(super) const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -71,7 +73,7 @@ impl Site {
         let binary = std::env::var_os("MESTO_BIN");
         let mut site = Self {
             load: JoinSet::new(),
-            nodes: Cluster::prepare(3, ""),
+            nodes: Cluster::prepare(CLONE, ""),
             binary: binary.map_or_else(|| env!("CARGO_BIN_EXE_mesto").into(), PathBuf::from),
             faketime: Faketime::find().expect("faketime is installed"),
             clients: Vec::new(),
@@ -100,11 +102,13 @@ impl Site {
                 url: site.nodes.url(machine, ""),
                 token_file: site.file(machine, "operator.token"),
                 process: Arc::default(),
+                is_idle: Arc::default(),
             };
             site.clients.push(client.clone());
             site.load
                 .spawn(client.keep_booking(Arc::clone(&site.judge), site.began, first_hour));
         }
+        site.set_clock(CLONE, 0);
         site.init(1);
         copy(&site.file(1, ""), &site.file(SAFE, ""));
         site.start(1).await;
@@ -145,6 +149,11 @@ impl Site {
 
     pub(super) fn address(&self, machine: u64) -> String {
         self.nodes.address(machine)
+    }
+
+    /// Those for clients and for peers.
+    pub(super) fn addresses(&self, machine: u64) -> (String, String) {
+        self.nodes.addresses(machine)
     }
 
     fn command(&self, machine: u64, line: &str) -> Command {
@@ -213,6 +222,7 @@ impl Site {
     /// Runs `init`, and turns continuous backup on.
     pub(super) fn init(&mut self, machine: u64) {
         let config = self.install(machine, "init");
+        self.judge.lock().note_init(machine);
         let settings = format!("{SETTINGS}to = {:?}\n", self.path("archive"));
         fs::write(self.file(machine, "cluster.toml"), config + &settings).expect("our own file");
     }
@@ -247,14 +257,18 @@ impl Site {
             return;
         }
         self.stop(machine);
+        let process = Arc::clone(&self.client(machine).process);
+        let _process = process.lock().await;
+        self.spawn(machine);
+        self.judge.lock().set_silenced(machine, false);
+    }
+
+    pub(super) fn spawn(&mut self, machine: u64) {
         self.note(format!("    {machine}$ mesto serve"));
         let mut command = self.command(machine, "serve");
         self.faketime
             .preload(&mut command, &self.clock_file(machine));
-        let process = Arc::clone(&self.client(machine).process);
-        let _process = process.lock().await;
         self.nodes.spawn_as(machine, command);
-        self.judge.lock().set_silenced(machine, false);
     }
 
     /// Kills the machine's node, if it has one.

@@ -9,7 +9,7 @@ use super::plan::{Kind, Others, Slip};
 use super::site::{MACHINES, SAFE, Site};
 
 /// How long a wrong clock or a stale file stays.
-const WHILE: Duration = Duration::from_secs(3);
+pub(super) const WHILE: Duration = Duration::from_secs(3);
 
 /// The first word after `label` in a command's output.
 pub(super) fn after<'a>(printed: &'a str, label: &str) -> &'a str {
@@ -73,12 +73,18 @@ impl Site {
             Kind::ClockAhead => self.step_clocks(machines, 60).await,
             Kind::DamageStore => self.restart(machines, Self::damage_store).await,
             Kind::DamageArchive => self.damage_archive().await,
+            Kind::CloneMachine => self.run_clone(first).await,
+            Kind::Stranger => self.let_stranger_in(first).await,
         }
         true
     }
 
     /// Stops the machines, changes each, and starts them together.
-    async fn restart(&mut self, machines: &[u64], mut change: impl FnMut(&mut Self, u64)) {
+    pub(super) async fn restart(
+        &mut self,
+        machines: &[u64],
+        mut change: impl FnMut(&mut Self, u64),
+    ) {
         machines.iter().for_each(|machine| self.stop(*machine));
         machines.iter().for_each(|machine| change(self, *machine));
         for machine in machines {

@@ -191,7 +191,10 @@ impl Clients {
                     (call, Received::Answer(response))
                 }
                 Payload::Refused { call } => (call, Received::Refused),
-                Payload::Call { .. } | Payload::Answer { .. } | Payload::Request { .. } => continue,
+                Payload::Call { .. }
+                | Payload::Ask { .. }
+                | Payload::Answer { .. }
+                | Payload::Request { .. } => continue,
             };
             if let Some(waiting) = self.calls.lock().remove(&call) {
                 // It may just have given up.

@@ -31,7 +31,7 @@ impl World {
     }
 
     /// A node waits for one fault at a time, so that it is clear of which one it stops.
-    fn node_without_allowed_stop(&mut self) -> Option<NodeId> {
+    pub(super) fn node_without_allowed_stop(&mut self) -> Option<NodeId> {
         let id = self.someone()?;
         (!self.injector.allowed_stops.contains_key(&id)).then_some(id)
     }

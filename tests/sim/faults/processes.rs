@@ -108,6 +108,7 @@ impl World {
     }
 
     pub(crate) fn start(&mut self, id: NodeId) {
+        self.evict_stranger(id);
         let gone = self.clients.jobs.lock().gone.contains(&id);
         if gone || self.injector.abandoned.contains(&id) {
             return;
