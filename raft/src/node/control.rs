@@ -108,15 +108,15 @@ impl Inner {
         self: &Arc<Self>,
         request: ControlRequest,
     ) -> ControlAnswer {
+        if let ControlRequest::UpdateNode {
+            id,
+            peer: Some(peer),
+            ..
+        } = &request
+        {
+            self.expect_move(*id, peer).await?;
+        }
         if !self.raft.is_leader() {
-            if let ControlRequest::UpdateNode {
-                id,
-                peer: Some(peer),
-                ..
-            } = &request
-            {
-                self.expect_move(*id, peer).await?;
-            }
             return Err(ControlError::NoLeader);
         }
         let inner = Arc::clone(self);

@@ -48,7 +48,7 @@ impl Node {
 }
 
 impl Inner {
-    /// Has this node, which knows no leader, call a member at its new address until the move can be recorded.
+    /// Has this node, if it has no majority, call a member at its new address until the move can be recorded.
     pub(super) async fn expect_move(&self, id: NodeId, peer: &str) -> ControlAnswer {
         let is_needed = self.peers.identity.format() >= CALLBACK_FORMAT && self.is_out_of_step();
         let old = self.member(id).filter(|old| old.peer != peer);

@@ -115,9 +115,11 @@ async fn the_old_machine_is_a_copy_once_the_node_has_moved() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_that_the_majority_needs_moves_without_a_leader() {
-    for asks_moved_node in [false, true] {
+async fn a_node_that_the_majority_needs_moves_while_another_is_down() {
+    for (asks_moved_node, leader) in [(false, 1), (true, 1), (false, 2), (true, 2), (true, 3)] {
         let mut cluster = cluster_of(3).await;
+        let transferred = cluster.nodes[&1].transfer_leader(Some(leader)).await;
+        transferred.expect("all are up");
         cluster.kill(1).await;
         let machine = cluster.move_node(3).await;
         sleep(A_WHILE).await;
