@@ -21,6 +21,8 @@ use super::s3::Bucket;
 use super::store::{Download, Store};
 use super::{FolderName, Identities, Location, Object, Recipient, S3Options};
 
+/// A segment's time is later than the cluster's by up to this many milliseconds, depending on the node.
+pub(super) const NAME_OFFSETS_MS: u64 = 32;
 const BASES: &str = "bases";
 const LOG: &str = "log";
 const TRIAL_FILE: &str = ".mesto-write-test";
@@ -389,6 +391,15 @@ impl Catalog {
         let bases = self.bases.iter().map(|base| base.time_ms);
         let segments = self.segments.iter().map(|segment| segment.time_ms);
         bases.chain(segments).max().unwrap_or(0)
+    }
+
+    /// The end of the first file that has the cluster's last write. The entries after it are only those of elections.
+    pub(crate) fn last_write_index(&self) -> u64 {
+        let bases = self.bases.iter().map(|it| (it.index, it.time_ms));
+        let files = bases.chain(self.segments.iter().map(|it| (it.last, it.time_ms)));
+        let last_ms = self.last_time_ms().saturating_sub(NAME_OFFSETS_MS);
+        let latest = files.filter(|(_, time_ms)| *time_ms >= last_ms);
+        latest.map(|(index, _)| index).min().unwrap_or(0)
     }
 
     /// The segments that lead from `base` to the index `target`, as far as they go without a gap.

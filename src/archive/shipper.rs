@@ -19,6 +19,7 @@ use tokio::sync::oneshot;
 
 use self::branching::Branching;
 use super::backoff::Backoff;
+use super::catalog::NAME_OFFSETS_MS;
 use super::health::{Run, Task, is_voter};
 use super::inventory::{Damage, Inventory};
 use super::maintenance::{Done, Maintenance, trusted_time_ms};
@@ -32,8 +33,6 @@ const BRANCH_FORMAT: u32 = 9;
 const TICK: Duration = Duration::from_millis(100);
 /// How long the other voters need to be heard after a start or a change. A step that they could object to waits so long.
 const HEARING: Duration = Duration::from_secs(2);
-/// A segment's time is later than the cluster's by up to this many milliseconds, depending on the node.
-const NAME_OFFSETS_MS: u64 = 32;
 
 /// How often an archive may be asked.
 struct Pace {

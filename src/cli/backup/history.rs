@@ -58,6 +58,7 @@ impl History {
             let span = Span {
                 name: FolderName::parse(archive.location.name()),
                 indexes: (first.index, end.last_index()),
+                written_to: end.last_write_index(),
                 times_ms: (first.written_ms, end.last_time_ms()),
             };
             list += &format!(
@@ -78,6 +79,15 @@ impl History {
         say(&format!(
             "{location} has the archives of several clusters, or of copies of one:{list}"
         ));
+        for (span, history) in spans.iter().zip(&found) {
+            if span.is_copy_of(&spans[chosen]) {
+                say(&format!(
+                    "warning: {} is taken for a copy's, because its node was at other addresses while the original wrote on. If that \
+                     node was the real one, empty the data directory again, and restore that folder",
+                    history.archive.location
+                ));
+            }
+        }
         Ok(found.remove(chosen))
     }
 
@@ -171,6 +181,8 @@ impl History {
 struct Span<'a> {
     name: Option<FolderName<'a>>,
     indexes: (u64, u64),
+    /// See [`Catalog::last_write_index`]. A machine that was only switched on has not written.
+    written_to: u64,
     times_ms: (u64, u64),
 }
 
@@ -184,7 +196,7 @@ impl Span<'_> {
         let moved_at = |span: &Self| span.name?.moved_at;
         self.is_same_cluster(other)
             && moved_at(other).is_none()
-            && moved_at(self).is_some_and(|index| other.indexes.1 > index)
+            && moved_at(self).is_some_and(|index| other.written_to > index)
             && self.times_ms.1 <= other.times_ms.1 + MOVED_LEAD_MS
     }
 }
@@ -230,7 +242,8 @@ mod tests {
                 cluster: "same",
                 moved_at,
             }),
-            indexes: (INDEX_LEAP, INDEX_LEAP + last),
+            indexes: (INDEX_LEAP, INDEX_LEAP + last + 1),
+            written_to: INDEX_LEAP + last,
             times_ms,
         };
         let (original, moved) = (span(None, 50, (100, 200)), Some(INDEX_LEAP + 49));
@@ -250,6 +263,7 @@ mod tests {
         let span = |first, times_ms| Span {
             name: None,
             indexes: (first, first + 50),
+            written_to: first + 50,
             times_ms,
         };
         let old = || span(1, (100, 200));

@@ -110,6 +110,23 @@ fn a_copy_at_other_addresses_ships_to_a_folder_of_its_own_in_either_order() {
 }
 
 #[test]
+fn an_old_machine_that_was_only_switched_on_does_not_win_a_restore() {
+    let (mut old, archive) = shipping();
+    let mut new = old.copy_to(Machine::new());
+    new.serve();
+    new.add_member("moved");
+    old.serve();
+    until("it serves", || old.is_ready());
+    let applied = old.metric("mesto_raft_applied_index");
+    until("it has shipped its election", || {
+        old.metric("mesto_backup_index") >= applied
+    });
+    old.kill();
+    let refusal = old.run(&format!("restore {}", archive.path().display()), 1);
+    assert!(refusal.contains("name the folder"), "{refusal}");
+}
+
+#[test]
 fn a_single_node_that_has_moved_goes_back_to_its_folder() {
     let (old, archive) = shipping();
     let mut new = old.copy_to(Machine::new());
