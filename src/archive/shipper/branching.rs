@@ -97,10 +97,16 @@ impl Shipper {
                 folders.retain(|it| it != origin);
             }
         }
+        let cause = match (&branch.origin, branch.folder == branching.cluster) {
+            (None, true) => "a copy of this machine has written to the archive",
+            (None, false) => {
+                "this node has found entries there that it never made, so it is a copy, or was put back from one, or a copy wrote first"
+            }
+            (Some(_), _) => "this node is not at its recorded addresses, so it may be a copy",
+        };
         let message = (!folders.is_empty()).then(|| {
             format!(
-                "the backup archive has another history of this cluster, in the folder {}: a copy of this machine has written to \
-                 the archive, or this one was put back from a copy. This node ships to the folder {}",
+                "the backup archive has another history of this cluster, in the folder {}: {cause}. This node ships to the folder {}",
                 folders.join(" and "),
                 branch.folder
             )

@@ -199,7 +199,8 @@ impl Targets {
                 "node {id} is named twice, or has the directory of another node"
             );
             owner::check_node(config, &path)?;
-            DataDir::check_empty(&path)?;
+            DataDir::check_empty(&path)
+                .context("nothing was restored: stop the node, and move its old data away")?;
             targets.push((settings.clone(), path));
         }
         let begin = |(settings, path): (NodeSettings, PathBuf)| {

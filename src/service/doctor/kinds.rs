@@ -54,7 +54,7 @@ pub const KINDS: [(&str, Severity, &str); 26] = {
         (
             "address_changed",
             Problem,
-            "If the node has moved, run `mesto cluster update-node`. If the machine is a copy, stop its node. Otherwise put the old addresses back into the node's file.",
+            "If the node has moved, run `mesto cluster update-node`; if most nodes have moved at once, see `mesto recover --help`. If the machine is a copy, stop its node. Otherwise put the old addresses back into the node's file.",
         ),
         ("disk_low", Problem, "Free some space on the node's disk."),
         (

@@ -1,10 +1,11 @@
 //! The health problems that other clusters cause.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use super::rivals::Turn;
-use crate::health::{Problem, ProblemKind, Severity};
+use crate::health::{Problem, ProblemKind, Severity, describe_ms};
 use crate::node::Inner;
 use crate::node::checks::name_nodes;
 use crate::types::NodeId;
@@ -36,6 +37,7 @@ impl Inner {
 
     fn rival(&self) -> Option<Problem> {
         let is_out_of_step = self.is_out_of_step();
+        let own_used_ms = self.progress.now_ms.load(Ordering::Relaxed);
         let others = self.others.lock();
         let theirs = others.rival.as_ref()?;
         let cluster = theirs.cluster;
@@ -88,7 +90,14 @@ impl Inner {
         } else {
             ", which shows no account,"
         };
-        let message = format!("another cluster ({cluster}){contents} {place}: {verdict}");
+        let mut message = format!("another cluster ({cluster}){contents} {place}: {verdict}");
+        if theirs.used_at_ms > 0 && own_used_ms > 0 {
+            let ago = |ms| describe_ms(self.monitor.now_ms().saturating_sub(ms));
+            let (own, other) = (ago(own_used_ms), ago(theirs.used_at_ms));
+            message += &format!(
+                ". This cluster last wrote {own} ago; the other last wrote, or was restored, {other} ago"
+            );
+        }
         Some(problem(severity, message))
     }
 
