@@ -173,6 +173,7 @@ tests:
       - { series: 'mesto_problem{job="mesto", instance="node-1", kind="address_changed"}', values: 1x60 }
       - { series: 'mesto_problem{job="mesto", instance="node-1", kind="disk_replaced"}', values: 1x60 }
       - { series: 'mesto_problem{job="mesto", instance="node-1", kind="other_cluster"}', values: 1x60 }
+      - { series: 'mesto_problem{job="mesto", instance="node-1", kind="cloned"}', values: 1x60 }
     promql_expr_test:
       - expr: *firing
         eval_time: 1m
@@ -187,6 +188,7 @@ tests:
           - { labels: '{alertname="MestoProblem", severity="ticket", job="mesto", instance="node-1", kind="address_changed"}', value: 1 }
           - { labels: '{alertname="MestoProblem", severity="ticket", job="mesto", instance="node-1", kind="disk_replaced"}', value: 1 }
           - { labels: '{alertname="MestoProblem", severity="ticket", job="mesto", instance="node-1", kind="other_cluster"}', value: 1 }
+          - { labels: '{alertname="MestoProblem", severity="ticket", job="mesto", instance="node-1", kind="cloned"}', value: 1 }
 
   - name: the mail server is away
     interval: 1m

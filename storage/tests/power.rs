@@ -122,13 +122,17 @@ fn cut(
     rng: &mut Rng,
 ) -> Acknowledgements {
     let recorder = recorder.lock();
-    let promised = told.lock().clone();
+    let mut promised = told.lock().clone();
     copy(&recorder, &recorder.root, disk_copy, rng);
-    // Acknowledgements count up to the start of the cut. Purge requests count up to its end, because writes that need
-    // no sync continue meanwhile.
-    let purge_asked = told.lock().purge_asked;
+    // Acknowledgements count up to the start of the cut. Requests to purge or truncate count up to its end, because
+    // the writer may still write them while the files are copied.
+    let after = told.lock();
+    let still_promised =
+        |index: &u64, epoch: &mut u64| after.acknowledged.get(index) == Some(epoch);
+    promised.acknowledged.retain(still_promised);
     Acknowledgements {
-        purge_asked,
+        purge_asked: after.purge_asked,
+        epoch: after.epoch,
         ..promised
     }
 }

@@ -44,9 +44,10 @@ impl Cluster {
     }
 }
 
-/// Two a minute: for the real time since `began`, and for the part of a minute that [`Cluster::pass`] has skipped.
+/// Two a minute, for the time since `began`. That includes one minute of [`Cluster::pass`], which skips nine tenths of it if it can.
 fn allowed_since(began: Instant) -> usize {
-    let passed = began.elapsed() + MINUTE * 9 / 10;
+    let skips = cfg!(debug_assertions) && std::env::var_os("MESTO_TEST_REAL_TIME").is_none();
+    let passed = began.elapsed() + MINUTE * 9 / 10 * u32::from(skips);
     passed
         .as_millis()
         .div_ceil(30_000)
@@ -89,8 +90,9 @@ async fn an_idle_cluster_sends_at_most_two_requests_a_minute_and_still_finds_a_l
     );
 
     bucket.lock().objects.clear();
-    cluster.skip(MINUTE).await;
-    cluster.alarm(leader, Some("had a gap")).await;
+    cluster
+        .hurried(cluster.alarm(leader, Some("had a gap")))
+        .await;
     let has_base = || async { bucket.lock().names(".base").len() == 1 };
     cluster.until("a new base", has_base).await;
 }
