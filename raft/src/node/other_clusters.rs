@@ -12,6 +12,7 @@ mod addresses;
 mod asking;
 mod problems;
 mod rivals;
+mod superseded;
 mod unfence;
 
 use std::collections::BTreeMap;
@@ -22,16 +23,17 @@ use bytes::Bytes;
 use futures_util::future::join_all;
 use tokio::time::Instant;
 
-use self::addresses::{Addresses, Claim};
+use self::addresses::{Addresses, Claim, Target};
 use self::asking::Heard;
 use self::rivals::{Rival, Turn};
+pub(super) use self::superseded::load_superseded;
 pub(super) use self::unfence::load_overruled;
 use super::checks::DAY_MS;
 use super::{Inner, Node};
 use crate::admissions::Role;
 use crate::history::{Ancestor, History, MemberList};
 use crate::log_store::MetaError;
-use crate::peer::announcement::{Announcement, Caller, Overruled, Standing};
+use crate::peer::announcement::{Announcement, Caller, Overruled, Standing, Superseded};
 use crate::types::{ClusterId, Member, NodeId};
 
 /// The pause between two rounds of questions.
@@ -54,6 +56,7 @@ const MAX_CALLERS: usize = 32;
 pub(super) struct OtherClusters {
     history: History,
     overruled: Vec<Overruled>,
+    superseded: Option<Superseded>,
     /// Whether this node's state is known to have data.
     has_data: bool,
     /// The list that an earlier life of this machine has left.
@@ -98,11 +101,16 @@ impl Sighting {
 }
 
 impl OtherClusters {
-    pub(super) fn new(history: History, overruled: Vec<Overruled>) -> Self {
+    pub(super) fn new(
+        history: History,
+        overruled: Vec<Overruled>,
+        superseded: Option<Superseded>,
+    ) -> Self {
         let now = Instant::now();
         Self {
             history,
             overruled,
+            superseded,
             has_data: false,
             remembered: None,
             turn: Turn::Asking { since: now },
@@ -300,6 +308,14 @@ impl Inner {
         }
     }
 
+    /// The time of this cluster's last write or of its restore, whichever is later.
+    fn used_at_ms(&self) -> u64 {
+        let others = self.others.lock();
+        let ancestor = others.history.ancestor.as_ref();
+        let written_at_ms = self.progress.now_ms.load(Ordering::Relaxed);
+        written_at_ms.max(ancestor.map_or(0, |it| it.restored_at_ms))
+    }
+
     fn is_in_step(&self) -> bool {
         let has_been_fresh = self.fresh_at.lock().is_some();
         has_been_fresh && !self.is_out_of_step()
@@ -323,15 +339,16 @@ impl Inner {
             Standing::Serving => quorum.saturating_sub(running.len()),
             _ => 0,
         };
+        let used_at_ms = self.used_at_ms();
         let others = self.others.lock();
         let predecessors = others.history.predecessors.iter();
         let ancestor = others.history.ancestor.as_ref();
-        let written_at_ms = self.progress.now_ms.load(Ordering::Relaxed);
         Some(Announcement {
             cluster,
             predecessors: predecessors.map(|it| it.cluster).collect(),
             standing,
-            used_at_ms: written_at_ms.max(ancestor.map_or(0, |it| it.restored_at_ms)),
+            used_at_ms,
+            written_at_ms: self.progress.now_ms.load(Ordering::Relaxed),
             nodes: running.len() + unheard,
             has_most_addresses: addresses.are_most(&running)
                 || (unheard > 0 && addresses.are_most(&Vec::from_iter(members.values()))),
@@ -422,16 +439,27 @@ impl Inner {
         let asked =
             targets.map(|target| async { (&*target, self.ask(target, own.as_ref()).await) });
         let answers = join_all(asked).await;
+        if let Some(record) = self.decide_turn(began, &addresses, answers) {
+            self.learn_superseded(record).await;
+        }
+    }
 
-        let (own, listen_time) = (self.announcement(&addresses), self.listen_time());
+    /// Ends the round that began at `began`. Returns the rival that supersedes this cluster, if there is one.
+    fn decide_turn(
+        &self,
+        began: Instant,
+        addresses: &Addresses,
+        answers: Vec<(&Target, Heard)>,
+    ) -> Option<Superseded> {
+        let (own, listen_time) = (self.announcement(addresses), self.listen_time());
         let is_alone = self.is_alone();
         let is_in_step = self.is_in_step();
         let mut others = self.others.lock();
         if began < others.asked_at || began.elapsed() > PAUSE_TIME {
-            return;
+            return None;
         }
         others.asked_at = began;
-        if asks_ancestor {
+        if answers.iter().any(|(it, _)| it.claim == Claim::None) {
             others.ancestor_asked_at = Some(began);
         }
         let is_asked = |address: &String| addresses.unanswered.iter().any(|it| it.peer == *address);
@@ -470,14 +498,15 @@ impl Inner {
         others.callers.retain(|(cluster, _), caller| {
             Some(*cluster) != ours && caller.at.elapsed() < kept_for
         });
-        let Some(own) = own else {
-            return;
-        };
+        let own = own?;
 
         let rivals = others.rivals().into_iter();
         let (overruled, rivals): (Vec<_>, Vec<_>) =
             rivals.partition(|rival| others.is_overruled(&rival.announcement));
-        let next = others.turn.next(&own, &rivals, began, is_in_step);
+        let next = match others.superseded_after(own.used_at_ms) {
+            Some(_) => others.turn.stopped(),
+            None => others.turn.next(&own, &rivals, began, is_in_step),
+        };
         let has_listened =
             (others.listening_since).is_some_and(|since| began >= since + listen_time);
         if has_listened || !matches!(next, Turn::Taken { .. }) {
@@ -491,5 +520,6 @@ impl Inner {
             others.rival = strongest.map(|(_, rival)| rival.announcement.clone());
         }
         others.is_exposed = is_alone && !own.has_most_addresses;
+        superseded::superseding(&own, &rivals)
     }
 }

@@ -172,6 +172,9 @@ impl Inner {
 
 /// Writes a batch into the log of this node, the leader, and answers each command as it is applied.
 pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
+    if inner.is_fenced() {
+        return answer_all(batch, &Outcome::NotLeader);
+    }
     // A leader that hears no majority's clocks could commit nothing either.
     let Some(clocks) = inner.await_clocks().await else {
         return answer_all(batch, &Outcome::NotLeader);

@@ -15,7 +15,7 @@ use super::clones::{Clones, watch_own_address};
 use super::failover::{Failover, watch_leader};
 use super::join::promote_newcomers;
 use super::monitor::{self, Monitor};
-use super::other_clusters::{OtherClusters, load_overruled};
+use super::other_clusters::{OtherClusters, load_overruled, load_superseded};
 use super::propose::{answer_all, write_batch};
 use super::receiver::Receiver;
 use super::tasks::{
@@ -86,6 +86,7 @@ impl Node {
             .lock()
             .clone_from(&history.predecessors);
         let overruled = load_overruled(&log).map_err(std::io::Error::from)?;
+        let superseded = load_superseded(&log).map_err(std::io::Error::from)?;
         let network = Network {
             peers: peers.clone(),
             log: log.clone(),
@@ -141,7 +142,7 @@ impl Node {
             member_since: Mutex::new(Instant::now()),
             answers: Mutex::default(),
             monitor: Monitor::new(parts.id, parts.clock, parts.configured, &parts.tuning),
-            others: Mutex::new(OtherClusters::new(history, overruled)),
+            others: Mutex::new(OtherClusters::new(history, overruled, superseded)),
             clones: Clones::new(),
             failover: Failover::new(&parts.tuning),
             highest_term: AtomicU64::new(highest_term),

@@ -227,6 +227,7 @@ impl Inner {
             incarnation: Some(self.clones.incarnation),
             has_data: self.has_data(),
             overruled: self.overruled(),
+            superseded: self.superseded(),
             notes: self.gossip.notes(),
         }
     }
@@ -296,6 +297,11 @@ impl Inner {
             && let Err(error) = self.learn_overruled(&report.overruled).await
         {
             tracing::warn!(%error, "cannot store which clusters the operator has overruled");
+        }
+        if let Ok((_, Some(report))) = &answer
+            && let Some(record) = report.superseded
+        {
+            self.learn_superseded(record).await;
         }
         let answer = answer.map(|(status, report)| {
             // A process that was paused meanwhile cannot tell when the clock was read.

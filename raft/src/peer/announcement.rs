@@ -43,6 +43,9 @@ pub(crate) struct Announcement {
     pub(crate) standing: Standing,
     /// The time of its last write or of its restore, whichever is later, in milliseconds since the epoch.
     pub(crate) used_at_ms: u64,
+    /// The time of its last write.
+    #[serde(default)]
+    pub(crate) written_at_ms: u64,
     /// How many of its members run.
     pub(crate) nodes: usize,
     /// Whether they hold most of the addresses, which are the predecessors' if it has replaced any.
@@ -76,6 +79,15 @@ pub(crate) struct Overruled {
     pub(crate) cluster: ClusterId,
     /// Whether that holds also while the rival can book.
     pub(crate) accepts_double_bookings: bool,
+    /// When the operator decided. The rival's writes until then are given up.
+    pub(crate) at_ms: u64,
+}
+
+/// A relative that this cluster has given way to, and that has written since this one was last used.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Superseded {
+    pub(crate) by: ClusterId,
+    pub(crate) written_at_ms: u64,
 }
 
 /// The asking node's own announcement. It comes with a question to an address that this node's cluster claims.

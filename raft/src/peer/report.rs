@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::codec;
 use crate::history::History;
-use crate::peer::announcement::{Overruled, Standing};
+use crate::peer::announcement::{Overruled, Standing, Superseded};
 use crate::types::{FIRST_FORMAT, NodeId};
 
 /// The only version that sends no report.
@@ -72,6 +72,8 @@ pub(crate) struct Report {
     /// The rivals that the operator has overruled.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) overruled: Vec<Overruled>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) superseded: Option<Superseded>,
     /// See [`Node::set_notes`](crate::Node::set_notes).
     #[serde(default)]
     pub(crate) notes: String,

@@ -203,6 +203,36 @@ async fn old_nodes_give_way_to_a_restored_one_until_it_is_stopped() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn old_nodes_stay_fenced_while_a_restored_one_with_newer_bookings_is_down() {
+    let mut site = Site::new(19, false).await;
+    site.stop(&[1, 2, 3]).await;
+    site.restore(1, false).await;
+    site.start(&[1]).await;
+    site.cluster.clock.set(RESTORED_AT_MS + 1);
+    site.cluster.propose(1, "room=taken").await;
+    let winner = site.cluster.nodes[&1].status().cluster.expect("it has one");
+    // Node 3 never meets the winner.
+    site.start(&[2]).await;
+    assert_eq!(site.settle().await, [1]);
+    site.stop(&[1, 2]).await;
+    site.start(&[2, 3]).await;
+    assert_eq!(site.settle().await, [0; 0]);
+    site.start(&[1]).await;
+    assert_eq!(site.settle().await, [1]);
+
+    site.stop(&[1]).await;
+    assert_eq!(site.settle().await, [0; 0]);
+    let problem = site.cluster.nodes[&3].problem(Severity::Refusing);
+    let command = format!("`mesto cluster unfence --rival {winner}`");
+    assert!(problem.is_some_and(|it| it.message.contains(&command)));
+    assert_eq!(site.cluster.nodes[&3].unfence(winner, false).await, Ok(()));
+    assert_eq!(site.settle().await, [2, 3]);
+    site.stop(&[2, 3]).await;
+    site.start(&[2, 3]).await;
+    assert_eq!(site.settle().await, [2, 3]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_stray_node_gives_way_also_while_the_majority_restarts_a_node() {
     let mut site = Site::new(3, false).await;
     site.stop(&[1]).await;

@@ -27,6 +27,7 @@ pub(super) fn without_claim(cluster: ClusterId) -> Announcement {
         predecessors: Vec::new(),
         standing: Standing::Yielded,
         used_at_ms: 0,
+        written_at_ms: 0,
         nodes: 0,
         has_most_addresses: false,
         gives_way: true,

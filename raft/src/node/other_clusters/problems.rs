@@ -28,16 +28,33 @@ impl Inner {
     }
 
     pub(in crate::node) fn other_cluster(&self) -> Option<Problem> {
-        self.removed_majority().or_else(|| self.rival()).or_else(|| {
-            let message = "this node was paused, and first asks whether another cluster has taken its place";
+        let fenced = self.removed_majority().or_else(|| self.absent_winner());
+        fenced.or_else(|| self.rival()).or_else(|| {
+            let message =
+                "this node was paused, and first asks whether another cluster has taken its place";
             self.must_ask_again()
                 .then(|| problem(Severity::Refusing, message.to_owned()))
         })
     }
 
+    /// A rival that supersedes this cluster, while it does not serve.
+    fn absent_winner(&self) -> Option<Problem> {
+        let cluster = self.superseded()?.by;
+        let rivals = self.others.lock().rivals();
+        let mut rivals = rivals.iter().map(|it| &it.announcement);
+        let message = format!(
+            "another cluster ({cluster}) has taken this one's place and has newer data, so this node does not serve, also while \
+             that one is down. To keep the other cluster, start it, stop this node and run `mesto rejoin`. To keep this one and \
+             give up the other's bookings, run `mesto cluster unfence --rival {cluster}` on this machine"
+        );
+        (!rivals.any(|it| it.cluster == cluster && it.serves_data()))
+            .then(|| problem(Severity::Refusing, message))
+    }
+
     fn rival(&self) -> Option<Problem> {
         let is_out_of_step = self.is_out_of_step();
         let own_used_ms = self.progress.now_ms.load(Ordering::Relaxed);
+        let is_superseded = self.superseded().is_some();
         let others = self.others.lock();
         let theirs = others.rival.as_ref()?;
         let cluster = theirs.cluster;
@@ -61,11 +78,15 @@ impl Inner {
                 } else {
                     ""
                 };
+                let unfence = format!("`mesto cluster unfence --rival {cluster}");
+                let keep = if is_superseded {
+                    format!("stop the other, and run {unfence}` on this machine; if you cannot stop it, run {unfence}{flag}`")
+                } else {
+                    format!("stop the other; if you cannot, run {unfence}{flag}` on this machine")
+                };
                 let verdict = format!(
                     "both would book the same desks, so this node does not serve. To keep the other cluster, stop this node and \
-                     run `mesto rejoin`, or empty its directory and use `mesto cluster add-node`. To keep this \
-                     one, stop the other; if you cannot, run \
-                     `mesto cluster unfence --rival {cluster}{flag}` on this machine"
+                     run `mesto rejoin`, or empty its directory and use `mesto cluster add-node`. To keep this one, {keep}"
                 );
                 (Severity::Refusing, verdict)
             }

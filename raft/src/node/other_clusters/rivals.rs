@@ -121,6 +121,15 @@ impl Turn {
         }
     }
 
+    /// The turn after a round in which this node must not serve.
+    pub(crate) fn stopped(self) -> Self {
+        let rounds = match self {
+            Self::GivingWay { rounds } => rounds.saturating_add(1),
+            Self::Asking { .. } | Self::Taken { .. } => 0,
+        };
+        Self::GivingWay { rounds }
+    }
+
     /// The turn after a round of questions that began at `began`.
     pub(crate) fn next(
         self,
@@ -136,10 +145,7 @@ impl Turn {
             insists,
         };
         match self {
-            Self::GivingWay { rounds } if must_stop => Self::GivingWay {
-                rounds: rounds.saturating_add(1),
-            },
-            _ if must_stop => Self::GivingWay { rounds: 0 },
+            _ if must_stop => self.stopped(),
             Self::GivingWay { .. } => Self::Asking {
                 since: Instant::now(),
             },
@@ -169,6 +175,7 @@ mod tests {
             predecessors: Vec::new(),
             standing: Standing::Serving,
             used_at_ms: 0,
+            written_at_ms: 0,
             nodes,
             has_most_addresses,
             gives_way: false,

@@ -6,6 +6,7 @@ use futures_util::future::BoxFuture;
 use mesto_storage::Log;
 
 use super::OtherClusters;
+use super::asking::without_claim;
 use crate::log_store::{MetaError, get_meta, put_meta};
 use crate::node::errors::broken;
 use crate::node::{Inner, Node};
@@ -31,7 +32,7 @@ impl OtherClusters {
 
 impl Node {
     /// Lets this cluster serve although the cluster with the id `rival` outranks it. While the rival can book, that needs
-    /// `accepts_double_bookings`. Works on any node that sees the rival, also without a majority.
+    /// `accepts_double_bookings`. Works on any node that sees or remembers the rival, also without a majority.
     pub fn unfence(
         &self,
         rival: String,
@@ -43,8 +44,10 @@ impl Node {
                 return Err(ControlError::NotInitialized);
             }
             let refuse = |why: String| Err(ControlError::Refused(why));
+            let superseded = inner.superseded();
             let rivals = inner.others.lock().rivals().into_iter();
-            let mut rivals = rivals.map(|it| it.announcement);
+            let absent = superseded.map(|it| without_claim(it.by));
+            let mut rivals = rivals.map(|it| it.announcement).chain(absent);
             let Some(theirs) = rivals.find(|it| it.cluster.to_string() == rival) else {
                 return refuse(
                     "no cluster with that id is at this one's addresses; `mesto doctor` names the rival, if there is one".to_owned(),
@@ -56,9 +59,12 @@ impl Node {
                      Stop it, or give --accept-double-bookings"
                 ));
             }
+            // The rival's clock may be ahead.
+            let written_at_ms = superseded.map_or(0, |it| it.written_at_ms);
             let decision = Overruled {
                 cluster: theirs.cluster,
                 accepts_double_bookings,
+                at_ms: inner.monitor.now_ms().max(written_at_ms),
             };
             let stored = inner.learn_overruled(&[decision]).await;
             stored.map_err(|error| broken(&error))?;
