@@ -3,6 +3,7 @@
 //! Roles are read from the state at this log entry, so a revoked right is gone whatever an access token still says.
 
 use crate::{
+    View,
     accounts::{
         account::{Role, User, UserStatus},
         invite::Invite,
@@ -37,6 +38,18 @@ pub(crate) enum Authority {
 }
 
 impl Authority {
+    /// The authority of an active account.
+    pub(crate) fn of(user: &User) -> Self {
+        match user.role {
+            Role::Admin => Authority::All,
+            Role::FrontDesk(space) => Authority::Space {
+                own: user.id,
+                space,
+            },
+            Role::Member => Authority::Own(user.id),
+        }
+    }
+
     /// Whether the caller may act for that user in everything.
     pub(crate) fn covers(self, user: UserId) -> bool {
         match self {
@@ -66,11 +79,7 @@ pub(crate) fn authority(store: &dyn Store, actor: Actor) -> Result<Authority, Re
         return Ok(Authority::All);
     };
     let user = keys::USER.get(store, id).filter(User::is_active);
-    match user.ok_or(Refusal::Forbidden)?.role {
-        Role::Admin => Ok(Authority::All),
-        Role::FrontDesk(space) => Ok(Authority::Space { own: id, space }),
-        Role::Member => Ok(Authority::Own(id)),
-    }
+    user.as_ref().map(Authority::of).ok_or(Refusal::Forbidden)
 }
 
 /// Only the operator and admins.
@@ -222,8 +231,8 @@ pub fn managed_team(store: &dyn Store, actor: Actor) -> Option<TeamId> {
 
 /// As [`user_booked_for`], for the host of a guest. Staff can name [`UserId::NOBODY`] for a guest without a host.
 pub(crate) fn host_booked_for(
-    store: &dyn Store,
-    (actor, format): (Actor, u32),
+    View { store, format, .. }: View<'_>,
+    actor: Actor,
     for_user: Option<UserId>,
     desk: DeskId,
 ) -> Result<UserId, Refusal> {
@@ -258,11 +267,11 @@ fn manages_desk(store: &dyn Store, authority: Authority, desk: DeskId) -> bool {
 
 /// Moving another user's booking requires managing the target desk too. A move that adds anything requires that its user may book.
 pub(crate) fn may_move_to(
-    store: &dyn Store,
-    format: u32,
+    View { store, format, .. }: View<'_>,
     actor: Actor,
     booking: &Booking,
-    (desk, interval): (DeskId, Interval),
+    desk: DeskId,
+    interval: Interval,
 ) -> Result<(), Refusal> {
     let (stays, is_own) = (desk == booking.desk, actor == Actor::Member(booking.user));
     if !stays && !is_own && !manages_desk(store, authority(store, actor)?, desk) {
@@ -270,7 +279,7 @@ pub(crate) fn may_move_to(
     }
     let judges_additions = format::judges_changes_on_what_they_add(format);
     if stays && interval == booking.interval
-        || judges_additions && only_shrinks(booking, (desk, interval))
+        || judges_additions && only_shrinks(booking, desk, interval)
         || booking.has_no_host() && format::has_guests_without_hosts(format)
     {
         return Ok(());

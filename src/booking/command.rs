@@ -281,6 +281,7 @@ pub enum GridRefusal {
     Closed,
 }
 
+/// A superseded command gets no new field. It stays for old logs, and for requests that an older format can express.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Command {
     /// Changes nothing but time, which moves on with every entry.
@@ -304,6 +305,8 @@ pub enum Command {
         invite: Option<TokenHash>,
     },
     /// Changes a user's display name. The user or an admin.
+    ///
+    /// Superseded by [`Self::ChangeProfile`].
     UpdateUser {
         user: UserId,
         display_name: Option<DisplayName>,
@@ -326,8 +329,12 @@ pub enum Command {
     /// expire, within two days.
     DeleteUser { user: UserId },
     /// Gives a user another role. Operator and admins.
+    ///
+    /// Superseded by [`Self::ChangeUser`].
     SetRole { email: Email, role: Role },
     /// Suspends or reinstates a user; suspension closes the sessions. Operator and admins.
+    ///
+    /// Superseded by [`Self::ChangeUser`].
     SetUserDisabled { user: UserId, disabled: bool },
     /// Opens a session for a user whose password the service layer has checked. System, or the
     /// user.
@@ -392,6 +399,8 @@ pub enum Command {
         active: bool,
     },
     /// Books a desk. The user, or anyone who may act for all.
+    ///
+    /// Superseded by [`Self::CreateBookingWithInfo`].
     CreateBooking {
         /// The user to act for; `None` means the actor.
         for_user: Option<UserId>,
@@ -399,6 +408,8 @@ pub enum Command {
         placement: Placement,
     },
     /// Gives a booking another time, another desk, or both. As [`Self::CreateBooking`].
+    ///
+    /// Superseded by [`ChangeDetails`](crate::meetings::MeetingCommand::ChangeDetails).
     MoveBooking {
         booking: BookingId,
         /// The desk to move to; `None` stays.
@@ -411,6 +422,8 @@ pub enum Command {
         placed_from: Option<u32>,
     },
     /// Cancels a booking; cancelling a cancelled one changes nothing. As [`Self::CreateBooking`].
+    ///
+    /// Superseded by [`Self::CancelBookingWithReason`].
     CancelBooking {
         booking: BookingId,
         /// Refused if the booking's version differs.
@@ -418,6 +431,8 @@ pub enum Command {
     },
     /// Imports many bookings of one space, past ones too: rules 4 and 5 (not started, window and limits) don't apply, all others do.
     /// Rows that are refused are left out. Operator and admins.
+    ///
+    /// Superseded by [`Self::Import`].
     ImportBookings {
         /// The space by whose grid the rows were placed.
         space: SpaceId,
@@ -427,6 +442,8 @@ pub enum Command {
         rows: Vec<ImportRow>,
     },
     /// Like [`Self::SetRole`], but names the user by id. An address may change its holder, and an id never does.
+    ///
+    /// Superseded by [`Self::ChangeUser`].
     SetRoleOf { user: UserId, role: Role },
     /// Makes desks of a space unbookable for a while. Operator and admins.
     CreateBlock {
@@ -581,6 +598,8 @@ pub enum Command {
         info: NewInfo,
     },
     /// Sets or removes a booking's title, and may move the booking in the same step. As [`Self::CreateBooking`].
+    ///
+    /// Superseded by [`ChangeDetails`](crate::meetings::MeetingCommand::ChangeDetails).
     SetTitle {
         since: Since<7>,
         booking: BookingId,

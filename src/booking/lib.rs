@@ -89,3 +89,11 @@ pub struct Stamp {
     /// The cluster's active [`format`](mod@format), which never goes down.
     pub format: u32,
 }
+
+/// A state, with the time and the format by which it is judged.
+#[derive(Clone, Copy)]
+pub struct View<'a> {
+    pub store: &'a dyn Store,
+    pub now: Instant,
+    pub format: u32,
+}

@@ -1,9 +1,6 @@
 //! A scratch store: buffers writes over another store, which stays unchanged.
 //!
-//! The bookings of a group or series affect each other: two seats may name one desk, or the first few may use up a quota. So each is
-//! judged by the rules for a single booking, over a scratch store that holds the earlier ones. The scratch store is then dropped,
-//! and the bookings are written only if all have passed. The rules need not know about groups, and a refused group has touched
-//! nothing.
+//! `apply` runs a command that is all or nothing over one, and keeps the writes if it succeeds. Dry runs drop them.
 
 use crate::store::{Order, Pair, Store, StoreMut};
 use std::collections::BTreeMap;

@@ -15,7 +15,9 @@
 
 use std::time::Duration;
 
-use mesto_booking::{Instant, Stamp, Store, accounts::account::Role, query, spaces::layout::Space};
+use mesto_booking::{
+    Instant, Stamp, Store, View, accounts::account::Role, query, spaces::layout::Space,
+};
 
 use crate::{
     Admin, Caller, Failure, Service, Staff, Viewer,
@@ -96,6 +98,15 @@ pub struct ReadView<'a> {
 }
 
 impl ReadView<'_> {
+    /// The view that the booking rules judge by.
+    pub(crate) fn judged(&self) -> View<'_> {
+        View {
+            store: self.store,
+            now: self.now,
+            format: self.format,
+        }
+    }
+
     /// The stamp of the last entry.
     pub(crate) fn stamp(&self) -> Stamp {
         Stamp {

@@ -79,15 +79,7 @@ impl Entry<'_> {
     fn anonymize(&mut self, booking: &mut Booking) {
         self.erase_booking_info(booking);
         self.erase_attendees(booking);
-        if booking.is_active() {
-            self.remove_from_user(booking);
-        }
-        self.freeze_charges(booking);
-        keys::BOOKING_OF_USER.remove(self.store, (booking.user, booking.id));
-        booking.user = UserId::NOBODY;
-        // The index stays, since it leads to the notice of a bulk cancel.
-        booking.version += 1;
-        keys::BOOKING.save(self.store, booking);
+        self.commit_anonymous(booking);
 
         // A series and a group name a user too, and go with their last booking.
         if let Some(mut series) = booking

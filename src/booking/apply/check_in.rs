@@ -6,14 +6,15 @@
 //! neither cancelled nor active. If the space has switched check-in off meanwhile, or the cluster was down when the window ended,
 //! nobody loses a desk.
 
-use super::{Entry, bookings::Links};
+use super::{Entry, bookings::Draft};
 use crate::{
-    authorization::{authority, own_booking, user_booked_for},
+    authorization::{authority, own_booking},
     bookings::{
+        admission::{Admission, Seated},
         booking::Booking,
         desk_code::DeskCode,
         info::MAX_OPEN_GUESTS,
-        judge::{Candidate, Rule, check_coherent},
+        judge::check_coherent,
     },
     command::{Actor, Placement},
     format,
@@ -24,7 +25,6 @@ use crate::{
         timer::{Timer, TimerKind},
     },
     ledger::EventKind,
-    mail::Topic,
     reply::{Kind, Outcome, Refusal},
 };
 
@@ -82,9 +82,8 @@ impl Entry<'_> {
         if let Some(hold) = booking.hold.take() {
             self.confirm_hold_implicitly(hold, booking.id);
         }
-        self.stop_awaiting_check_in(&booking);
         booking.checked_in_at = Some(self.now());
-        self.save_booking(&mut booking);
+        self.commit(&mut booking);
         let (id, desk, interval) = (booking.id, booking.desk, booking.interval);
         self.record(
             booking.space,
@@ -113,23 +112,17 @@ impl Entry<'_> {
         if own.as_ref().is_some_and(is_due) || placement.interval.starts() > now {
             return self.check_in_to(own.ok_or(Refusal::NoBookingHere)?);
         }
-        let user = user_booked_for(self.store, self.actor, None, desk)?;
-        let case = self.case(Candidate {
-            user,
-            desk,
-            placement,
-            moving: None,
-        })?;
+        let admission = Admission::of_new(self.view(), self.actor, Seated::User(None), desk)?;
+        let case = admission.case(desk, placement)?;
         if !case.may_book_running_slot() {
             return self.check_in_to(own.ok_or(Refusal::NoBookingHere)?);
         }
-        let place = match (case.decide(Rule::ALL), own) {
+        let admitted = match (case.admit(), own) {
             // A user who is early for a desk that is still taken learns when to check in.
             (Err(_), Some(later)) => return self.check_in_to(later),
-            (place, _) => place?,
+            (admitted, _) => admitted?,
         };
-        let booking = self.book(user, &place, placement, Links::default());
-        self.record_booked(&booking);
+        let booking = self.create(&admitted, Draft::default());
         Ok(Outcome::Booking(self.mark_checked_in(booking)))
     }
 
@@ -217,26 +210,13 @@ impl Entry<'_> {
         if self.was_down_at(timer.due) {
             // The user may be there, but could not check in during the outage.
             booking.check_in = None;
-            return self.save_booking(&mut booking);
+            return self.commit(&mut booking);
         }
-        self.vacate(&booking);
         if rules.charge_no_shows.0.is_some() {
             self.charge_no_show(&booking);
         }
         booking.released_at = Some(self.now());
-        self.save_booking(&mut booking);
-        let (id, desk, interval) = (booking.id, booking.desk, booking.interval);
-        self.record(
-            booking.space,
-            EventKind::NoShow {
-                booking: id,
-                desk,
-                interval,
-            },
-        );
-        if format::keeps_guests_informed(self.stamp.format) {
-            self.email_guest(&booking, Topic::NoShow);
-        }
+        self.commit(&mut booking);
     }
 }
 

@@ -1,36 +1,30 @@
 //! Creating and cancelling group bookings and series, all or nothing.
 //!
-//! The bookings are judged in order over a [`ScratchStore`] that holds the earlier ones. Every refusal is reported, not only the
-//! first. Nothing is written until all have passed.
+//! The bookings are made in order, so each is judged with the earlier ones in place. Every refusal is reported, not only the first.
 
 mod change;
 
-use std::ops::RangeInclusive;
+use std::{convert::Infallible, ops::RangeInclusive};
 
-use super::{Entry, bookings::Links};
+use super::{Entry, bookings::Draft};
 use crate::{
     accounts::{account::User, unproven::is_stranger},
     authorization::{account_to_seat, user_booked_for},
     bookings::{
+        admission::Admission,
         booking::Booking,
         group_and_series::{Conflict, Group, MAX_OCCURRENCES, MAX_SEATS, Seat, Series},
-        info::BookingInfo,
-        judge::{Candidate, Case, Place, Rule, check_coherent},
+        info::NewInfo,
+        judge::{Admitted, Rule, check_coherent},
         recurrence::Recurrence,
     },
     command::Placement,
     format::{self, Added},
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
-    keys::{self, desk_sheet::Taken, user_sheet::Stay},
+    keys,
     meetings::question::{Answer, check_answers},
-    memberships::{
-        month::Booked,
-        settlement::{Cause, settle},
-    },
     reply::{Invalid, Kind, Outcome, Refusal},
-    scratch_store::ScratchStore,
-    store::Store,
 };
 
 /// One booking of a group or series.
@@ -43,11 +37,11 @@ struct Part<'a> {
     is_discreet: bool,
 }
 
-/// A part that has passed the rules.
-struct Passed<'a> {
-    user: UserId,
-    place: Place,
-    placement: &'a Placement,
+/// A part that has been booked.
+struct Booked {
+    number: u16,
+    admitted: Admitted,
+    booking: Booking,
 }
 
 impl Entry<'_> {
@@ -66,15 +60,14 @@ impl Entry<'_> {
             is_discreet: false,
         });
         let parts: Vec<Part<'_>> = parts.collect();
-        let passed = self
-            .judge_parts(space, &parts)
-            .map_err(|refusal| self.refusal_for(organiser, space, parts, refusal))?;
-        let id = GroupId::assigned(self.stamp.index, self.ordinal());
-        let links = Links {
+        let id = GroupId::assigned(self.stamp.index, self.next_ordinal);
+        let draft = Draft {
             group: Some(id),
-            ..Links::default()
+            ..Draft::default()
         };
-        let bookings = self.book_parts(&passed, links);
+        let booked = self.book_all(space, &parts, &draft);
+        let bookings =
+            booked.map_err(|refusal| self.refusal_for(organiser, space, parts, refusal))?;
         let group = Group {
             id,
             space,
@@ -91,7 +84,7 @@ impl Entry<'_> {
     /// seats are therefore judged again, as if for any user. If that finds no conflict, only their limits are exceeded, and the
     /// first refusal is returned.
     fn refusal_for(
-        &self,
+        &mut self,
         organiser: UserId,
         space: SpaceId,
         mut parts: Vec<Part<'_>>,
@@ -106,7 +99,11 @@ impl Entry<'_> {
         for part in &mut parts {
             part.is_discreet = part.user != Ok(organiser);
         }
-        self.judge_parts(space, &parts).err().unwrap_or(refusal)
+        let Err(refusal) = self.atomically(|entry| {
+            entry.book_parts(space, &parts, &Draft::default())?;
+            Err::<Infallible, _>(refusal)
+        });
+        refusal
     }
 
     /// The organiser of a group may give a seat to anyone who has an account and allows it. The booking then belongs to the guest, counts towards
@@ -143,7 +140,8 @@ impl Entry<'_> {
         for_user: Option<UserId>,
         desk: DeskId,
         rule: Recurrence,
-        (occurrences, answers): (&[Placement], Option<Vec<Answer>>),
+        occurrences: &[Placement],
+        answers: Option<Vec<Answer>>,
     ) -> Result<Outcome, Refusal> {
         let user = account_to_seat(self.store, self.actor, for_user, desk)?.id;
         let first = occurrences
@@ -161,23 +159,16 @@ impl Entry<'_> {
         });
         let parts: Vec<Part<'_>> = parts.collect();
         check_answers(answers.as_deref())?;
-        let passed = self.judge_parts(space, &parts)?;
-        let id = SeriesId::assigned(self.stamp.index, self.ordinal());
-        let links = Links {
+        let id = SeriesId::assigned(self.stamp.index, self.next_ordinal);
+        let info = answers.map(|answers| NewInfo {
+            answers: Added(Some(answers)),
+            ..NewInfo::default()
+        });
+        let draft = Draft {
             series: Some(id),
-            has_info: answers.is_some(),
-            ..Links::default()
+            ..Draft::with(info)
         };
-        let bookings = self.book_parts(&passed, links);
-        if answers.is_some() {
-            let info = BookingInfo {
-                answers: Added(answers),
-                ..BookingInfo::default()
-            };
-            for booking in &bookings {
-                keys::booking_info::put(self.store, booking, &info);
-            }
-        }
+        let bookings = self.book_all(space, &parts, &draft)?;
         let series = Series {
             id,
             space,
@@ -191,148 +182,78 @@ impl Entry<'_> {
         Ok(Outcome::Series { series, bookings })
     }
 
-    /// Judges each part with those before it in place.
+    /// Books all parts or none. The next ordinal goes to their group or series, and the following ones to them.
     ///
     /// # Errors
     /// The conflicts of all parts; or a stale schedule, if they must all be placed again.
-    fn judge_parts<'p>(
-        &self,
+    fn book_all(
+        &mut self,
         space: SpaceId,
-        parts: &[Part<'p>],
-    ) -> Result<Vec<Passed<'p>>, Refusal> {
-        let mut scratch = ScratchStore::over(self.store);
-        let mut passed: Vec<(u16, Passed<'p>)> = Vec::with_capacity(parts.len());
-        let mut conflicts = Vec::new();
+        parts: &[Part<'_>],
+        draft: &Draft,
+    ) -> Result<Vec<Booking>, Refusal> {
+        let result = self.atomically(|entry| {
+            entry.ordinal();
+            let booked = entry.book_parts(space, parts, draft).map_err(Err)?;
+            if entry.refunded.is_empty() {
+                return Ok(booked.into_iter().map(|it| it.booking).collect());
+            }
+            Err(Ok(booked))
+        });
+        result.or_else(|unfinished| {
+            // What a team gets back is passed on after each booking, and changes none of the verdicts.
+            let booked = unfinished?;
+            self.ordinal();
+            let book = |it: &Booked| {
+                let booking = self.create(&it.admitted, draft.clone());
+                self.settle_marked();
+                booking
+            };
+            Ok(booked.iter().map(book).collect())
+        })
+    }
+
+    fn book_parts(
+        &mut self,
+        space: SpaceId,
+        parts: &[Part<'_>],
+        draft: &Draft,
+    ) -> Result<Vec<Booked>, Refusal> {
+        let (mut booked, mut conflicts) = (Vec::with_capacity(parts.len()), Vec::new());
         for (part, number) in parts.iter().zip(0u16..) {
             check_coherent(part.placement)?;
-            match self.judge_part(&scratch, space, part) {
-                Ok(one) => {
-                    self.enter_provisionally(&mut scratch, number, &one);
-                    passed.push((number, one));
-                }
+            match self.admit_part(space, part) {
+                Ok(admitted) => booked.push(Booked {
+                    number,
+                    booking: self.create(&admitted, draft.clone()),
+                    admitted,
+                }),
                 Err(refusal @ Refusal::StaleSchedule { .. }) => return Err(refusal),
                 Err(refusal) => conflicts.push(Conflict {
                     part: number,
-                    refusal: self.among_themselves(&passed, part.desk, refusal),
+                    refusal: among_themselves(&booked, part.desk, refusal),
                 }),
             }
         }
         if conflicts.is_empty() {
-            return Ok(passed.into_iter().map(|(_, one)| one).collect());
+            return Ok(booked);
         }
         limit_reasons(&mut conflicts);
         Err(Refusal::Conflicts(conflicts))
     }
 
-    fn judge_part<'p>(
-        &self,
-        store: &dyn Store,
-        space: SpaceId,
-        part: &Part<'p>,
-    ) -> Result<Passed<'p>, Refusal> {
-        let user = part.user.clone()?;
-        let case_of = |user| {
-            let candidate = Candidate {
-                user,
-                desk: part.desk,
-                placement: part.placement,
-                moving: None,
-            };
-            let case = Case::of(store, self.now(), self.stamp.format, candidate);
-            case.map(|case| case.asked_by(Some(self.actor)))
-        };
-        let case = case_of(user)?;
+    fn admit_part(&self, space: SpaceId, part: &Part<'_>) -> Result<Admitted, Refusal> {
+        let (user, authority) = (part.user.clone()?, self.authority()?);
+        let admission = Admission::by(self.view(), authority, user);
+        let case = admission.case(part.desk, part.placement)?;
         if !case.is_in(space) {
             return Err(Refusal::OtherSpace);
         }
-        let place = if part.is_discreet {
-            case_of(UserId::NOBODY)?.decide(Rule::ALL)?;
-            case.decide(&[Rule::UserFree])?
-        } else {
-            case.decide(Rule::ALL)?
-        };
-        Ok(Passed {
-            user,
-            place,
-            placement: part.placement,
-        })
-    }
-
-    /// Enters a part on the scratch store's sheets, under a provisional id made from its position in the request.
-    fn enter_provisionally(
-        &self,
-        scratch: &mut ScratchStore<'_>,
-        number: u16,
-        passed: &Passed<'_>,
-    ) {
-        let (desk, interval) = (&passed.place.desk, passed.placement.interval);
-        let booking = self.provisional_id(number);
-        keys::provisional_start::put(scratch, booking, passed.placement.local);
-        let taken = Taken { interval, booking };
-        keys::desk_sheet::insert(scratch, desk.space, desk.id, taken);
-        let stay = Stay {
-            interval,
-            booking,
-            space: desk.space,
-            zone: desk.zone,
-        };
-        keys::user_sheet::insert(scratch, passed.user, desk.kind(), stay);
-        let booked = Booked {
-            id: booking,
-            kind: desk.kind(),
-            interval,
-            local: passed.placement.local,
-            is_guest: false,
-        };
-        for month in booked.months().filter(|_| passed.place.is_charged) {
-            settle(
-                scratch,
-                (passed.user, month),
-                Cause::Booked(self.stamp.index),
-                &|_| {},
-            );
+        if !part.is_discreet {
+            return case.admit();
         }
-    }
-
-    /// Returns an id that no booking has yet. Timers that fired before this command may have created bookings in the same
-    /// entry.
-    fn provisional_id(&self, number: u16) -> BookingId {
-        BookingId::assigned(self.stamp.index, self.next_ordinal + number)
-    }
-
-    /// Adjusts a refusal whose conflict is an earlier part of the same request, because that part's booking will never exist.
-    fn among_themselves(
-        &self,
-        passed: &[(u16, Passed<'_>)],
-        desk: DeskId,
-        refusal: Refusal,
-    ) -> Refusal {
-        let is_that = |(number, one): &&(u16, Passed<'_>)| match &refusal {
-            Refusal::SlotTaken { taken } => {
-                one.place.desk.id == desk && one.placement.interval == *taken
-            }
-            Refusal::UserAlreadyBooked { booking } => *booking == self.provisional_id(*number),
-            _ => false,
-        };
-        match passed.iter().find(is_that) {
-            Some((part, _)) => Refusal::AlreadyInRequest { part: *part },
-            None => refusal,
-        }
-    }
-
-    fn book_parts(&mut self, passed: &[Passed<'_>], links: Links) -> Vec<Booking> {
-        let mut bookings = Vec::with_capacity(passed.len());
-        for Passed {
-            user,
-            place,
-            placement,
-        } in passed
-        {
-            let booking = self.book(*user, place, placement, links);
-            self.record_booked(&booking);
-            bookings.push(booking);
-        }
-        bookings
+        Admission::by(self.view(), authority, UserId::NOBODY).admit(part.desk, part.placement)?;
+        case.admit_by(&[Rule::UserFree])
     }
 
     pub(super) fn cancel_group(&mut self, id: GroupId) -> Result<Outcome, Refusal> {
@@ -403,6 +324,19 @@ impl Entry<'_> {
         }
         let give_up = |(booking, goes)| if goes { self.cancel(booking) } else { booking };
         Ok(bookings.into_iter().map(give_up).collect())
+    }
+}
+
+/// Adjusts a refusal whose conflict is an earlier part of the same request, because that part's booking will never exist.
+fn among_themselves(booked: &[Booked], desk: DeskId, refusal: Refusal) -> Refusal {
+    let is_that = |it: &&Booked| match &refusal {
+        Refusal::SlotTaken { taken } => (it.booking.desk, it.booking.interval) == (desk, *taken),
+        Refusal::UserAlreadyBooked { booking } => *booking == it.booking.id,
+        _ => false,
+    };
+    match booked.iter().find(is_that) {
+        Some(it) => Refusal::AlreadyInRequest { part: it.number },
+        None => refusal,
     }
 }
 

@@ -11,6 +11,7 @@ use crate::{
     bookings::{
         booking::Booking,
         info::{Guest, MAX_GUEST_EMAILS_PER_DAY, MAX_OPEN_GUESTS, StoredGuest},
+        origin::When,
     },
     format::{self, Added},
     ids::{BookingId, UserId},
@@ -25,19 +26,27 @@ use crate::{
 
 impl Entry<'_> {
     /// The record of a new booking's guest. Sets the timer that erases it.
-    pub(super) fn admit_guest(&mut self, booking: &Booking, person: Guest) -> StoredGuest {
-        let timer_due = over_at(booking).plus_ms(DAY_MS);
+    pub(super) fn admit_guest(
+        &mut self,
+        booking: &Booking,
+        person: Guest,
+        emails: When,
+    ) -> StoredGuest {
+        let timer_due = over_at(booking).max(self.now()).plus_ms(DAY_MS);
         self.arm(erasure_timer(booking, timer_due));
+        let is_within_limit = emails == When::ByRules
+            && person.email.is_some()
+            && self.count_guest_email(booking, true);
         StoredGuest {
-            emailed: person.email.is_some() && self.count_guest_email(booking, true),
+            emailed: emails.holds(is_within_limit),
             person,
             timer_due,
             missed_change: Added(None),
         }
     }
 
-    /// Records that the booking's guest should get an email, if there is a guest who gets emails, and likewise its attendees.
-    pub(super) fn email_guest(&mut self, booking: &Booking, topic: Topic) {
+    /// Records the emails that are due to a booking's guest and attendees.
+    pub(super) fn notify_invitees(&mut self, booking: &Booking, topic: Topic) {
         let guest = keys::booking_info::get(self.store, booking).guest;
         if guest.is_some_and(|guest| guest.emailed)
             && (topic != Topic::Changed || self.may_email_change(booking))
@@ -125,7 +134,7 @@ impl Entry<'_> {
 
     /// Erases the guest, with the booking's title and reason, which may name them; or looks again later.
     pub(super) fn expire_guest(&mut self, timer: Timer) {
-        let mut booking = self.stored_booking(BookingId::from_number(timer.id));
+        let booking = self.stored_booking(BookingId::from_number(timer.id));
         let days = keys::SETTINGS
             .get_or_default(self.store)
             .guest_retention_days();
@@ -134,9 +143,7 @@ impl Entry<'_> {
             return self.set_guest_timer(&booking, expires.min(self.now().plus_ms(DAY_MS)));
         }
         self.erase_booking_info(&booking);
-        // The index stays, since it leads to the notice of a bulk cancel.
-        booking.version += 1;
-        keys::BOOKING.save(self.store, &booking);
+        self.commit_version(booking);
     }
 }
 

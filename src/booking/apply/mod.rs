@@ -13,7 +13,8 @@
 //! - It reads the store, the stamp and the command, nothing else: no clock, no randomness, no
 //!   time-zone data, no configuration. Equal stores and equal entries give equal bytes.
 //! - A refused command stores only its reply, though timers that are due still fire; the one exception is a
-//!   refresh token shown twice, which closes its session. So handlers check first and write after.
+//!   refresh token shown twice, which closes its session. So a handler checks first and writes after, or runs
+//!   [atomically](Entry::atomically).
 //! - The work of one entry is bounded, housekeeping included.
 //! - It never panics on a command, whatever bytes it has. It does panic on a state that can't be
 //!   (an unreadable value, a desk booked twice): such a replica must stop.
@@ -49,12 +50,12 @@ mod waitlist_promotion;
 mod webhooks;
 
 use crate::{
-    Stamp,
+    Stamp, View,
     accounts::account::{ProfileChange, User},
     authorization::{self, Authority},
     codec,
     command::{Actor, Command, Envelope},
-    ids::{BookingId, SpaceId, UserId},
+    ids::{BookingId, SpaceId, TeamId, UserId},
     instant::Instant,
     keys,
     ledger::Head,
@@ -65,6 +66,7 @@ use crate::{
     store::StoreMut,
 };
 use accounts::Opening;
+use bookings::{Destination, Patch};
 use keys::answer::Answer;
 use waitlist_promotion::Promotion;
 
@@ -119,6 +121,8 @@ struct Entry<'a> {
     proposed_month: Option<Month>,
     /// The months of members whose charges are out of date, in the order in which they are to be settled.
     unsettled: Vec<((UserId, Month), Cause)>,
+    /// The teams that have got some of a month's allowance back, which their other members may use.
+    refunded: Vec<(TeamId, Month)>,
     /// The bookings that have become pending, and that staff are still to be told of.
     requests: Vec<BookingId>,
 }
@@ -135,19 +139,46 @@ impl<'a> Entry<'a> {
             promotion: Promotion::default(),
             proposed_month: None,
             unsettled: Vec::new(),
+            refunded: Vec::new(),
             requests: Vec::new(),
         }
     }
 
-    /// Runs `work` on a copy of the state, which is then dropped.
-    fn try_out<T>(&self, work: impl FnOnce(&mut Entry<'_>) -> T) -> T {
+    /// All or nothing: keeps what `work` has done only if it succeeds.
+    fn atomically<T, E>(
+        &mut self,
+        work: impl FnOnce(&mut Entry<'_>) -> Result<T, E>,
+    ) -> Result<T, E> {
         let mut scratch = ScratchStore::over(self.store);
-        work(&mut Entry {
-            actor: self.actor,
+        let mut copy = Entry {
+            store: &mut scratch,
+            promotion: self.promotion.clone(),
+            unsettled: self.unsettled.clone(),
+            refunded: self.refunded.clone(),
+            requests: self.requests.clone(),
+            ..*self
+        };
+        let value = work(&mut copy)?;
+        Entry {
+            store: _,
+            stamp: _,
+            actor: _,
+            proposed_month: _,
             next_ordinal: self.next_ordinal,
             next_event: self.next_event,
-            ..Entry::new(&mut scratch, self.stamp, self.head)
-        })
+            head: self.head,
+            promotion: self.promotion,
+            unsettled: self.unsettled,
+            refunded: self.refunded,
+            requests: self.requests,
+        } = copy;
+        for (key, value) in scratch.into_writes() {
+            match value {
+                Some(value) => self.store.put(&key, value),
+                None => self.store.delete(&key),
+            }
+        }
+        Ok(value)
     }
 
     /// Replays the stored reply of an idempotency key, or decides the command unless timers are still due.
@@ -197,6 +228,21 @@ impl<'a> Entry<'a> {
 
     fn now(&self) -> Instant {
         self.stamp.now
+    }
+
+    fn view(&self) -> View<'_> {
+        View {
+            store: self.store,
+            now: self.stamp.now,
+            format: self.stamp.format,
+        }
+    }
+
+    /// The refusal that makes the proposer place its command again.
+    fn stale_schedule(&self, space: SpaceId) -> Refusal {
+        let space = keys::SPACE.get(self.store, space);
+        let current = space.map_or(0, |space| space.schedule_revision);
+        Refusal::StaleSchedule { current }
     }
 
     fn authority(&self) -> Result<Authority, Refusal> {
@@ -313,18 +359,29 @@ impl<'a> Entry<'a> {
                 for_user,
                 desk,
                 placement,
-            } => self.create_booking(for_user, desk, &placement),
+            } => self.create_booking(for_user, desk, &placement, None),
             Command::MoveBooking {
                 booking,
                 desk,
                 placement,
                 expected_version,
                 placed_from,
-            } => self.move_booking(booking, desk, &placement, (expected_version, placed_from)),
+            } => {
+                let patch = Patch {
+                    expected_version,
+                    to: Some(Destination {
+                        desk,
+                        placement,
+                        placed_from,
+                    }),
+                    ..Patch::default()
+                };
+                self.change_booking(booking, patch)
+            }
             Command::CancelBooking {
                 booking,
                 expected_version,
-            } => self.cancel_booking(booking, expected_version),
+            } => self.cancel_booking(booking, expected_version, None),
             Command::EndBooking {
                 booking,
                 ends_at,
@@ -337,20 +394,28 @@ impl<'a> Entry<'a> {
                 placement,
                 info,
                 ..
-            } => self.create_booking_with_info(for_user, desk, &placement, info),
+            } => self.create_booking(for_user, desk, &placement, Some(info)),
             Command::SetTitle {
                 booking,
                 title,
                 expected_version,
                 to,
                 ..
-            } => self.set_title(booking, title, expected_version, to),
+            } => {
+                let patch = Patch {
+                    expected_version,
+                    to: to.map(Destination::from),
+                    title: Some(title),
+                    details: None,
+                };
+                self.change_booking(booking, patch)
+            }
             Command::CancelBookingWithReason {
                 booking,
                 expected_version,
                 reason,
                 ..
-            } => self.cancel_booking_with_reason(booking, expected_version, reason),
+            } => self.cancel_booking(booking, expected_version, Some(reason)),
             Command::RecordArrival { booking, .. } => self.record_arrival(booking),
             Command::ImportBookings {
                 space,
@@ -422,7 +487,7 @@ impl<'a> Entry<'a> {
                 rule,
                 occurrences,
                 answers,
-            } => self.create_series(for_user, desk, rule, (&occurrences, answers.0)),
+            } => self.create_series(for_user, desk, rule, &occurrences, answers.0),
             Command::Meeting { command, .. } => self.decide_meeting(command),
             Command::CancelSeries {
                 series,

@@ -12,8 +12,6 @@ use crate::{
     },
     ids::BookingId,
     instant::{Instant, Interval},
-    keys,
-    mail::Topic,
     reply::{Outcome, Refusal},
 };
 
@@ -35,11 +33,7 @@ impl Entry<'_> {
         }
         if ends_at <= self.now() {
             // The next slot has begun since the proposer looked.
-            let space = keys::SPACE
-                .get(self.store, old.space)
-                .expect("a booking has its space");
-            let current = space.schedule_revision;
-            return Err(Refusal::StaleSchedule { current });
+            return Err(self.stale_schedule(old.space));
         }
         let starts = old.interval.starts();
         let ends_at = ends_at.max(starts.plus_ms(MIN_BOOKING_MS));
@@ -65,11 +59,7 @@ impl Entry<'_> {
             }
             window => window,
         };
-        self.vacate(old);
-        self.occupy(&new);
-        self.save_booking(&mut new);
-        self.record_moved(old, &new);
-        self.email_guest(&new, Topic::Changed);
+        self.commit(&mut new);
         if let Some(interval) = used_before(old, new.interval) {
             let used = Booking {
                 id: BookingId::assigned(self.stamp.index, self.ordinal()),
@@ -80,8 +70,7 @@ impl Entry<'_> {
                 check_in: old.check_in.filter(|_| old.checked_in_at.is_some()),
                 ..first_part(old, interval)
             };
-            self.insert_booking(&used);
-            self.record_booked(&used);
+            self.commit_new(&used, true);
             self.copy_booking_info(&new, &used);
         }
         new

@@ -74,14 +74,7 @@ impl Entry<'_> {
             let old = keys::BOOKING.get(self.store, id);
             if let Some(old) = old.filter(|it| it.space == space && it.interval.starts() == starts)
             {
-                // Nothing that clients see of the booking changes, so it keeps its version.
-                let new = Booking {
-                    local,
-                    ..old.clone()
-                };
-                self.recount(&old, &new);
-                keys::BOOKING.save(self.store, &new);
-                self.mark_new_dates(&old, &new);
+                self.commit_local_start(&old, local);
             }
         }
         match step.reached {

@@ -6,15 +6,16 @@ use super::{Entry, guests::erasure_timer};
 use crate::{
     authorization::{host_booked_for, own_booking, user_booked_for},
     bookings::{
+        admission::Admission,
         booking::Booking,
-        judge::{Candidate, Rule, check_coherent, guests::may_host},
+        judge::{check_coherent, guests::check_capacity},
     },
     command::{Placement, UNDO_WITHIN_MS},
     format::Added,
     ids::BookingId,
     keys,
     ledger::EventKind,
-    mail::Topic,
+    query,
     reply::{Kind, Outcome, Refusal},
 };
 
@@ -34,8 +35,7 @@ impl Entry<'_> {
         }
         // The member had no chance to check in before the window closed, and keeps the desk.
         booking.check_in = booking.check_in.filter(|it| it.ends() > self.now());
-        self.await_check_in(&booking);
-        self.save_booking(&mut booking);
+        self.commit(&mut booking);
         self.record(booking.space, EventKind::CheckInUndone { booking: id });
         Ok(Outcome::Booking(booking))
     }
@@ -47,7 +47,7 @@ impl Entry<'_> {
         if is_new && booking.is_running(self.now()) {
             return Ok(Outcome::Booking(self.cancel(booking)));
         }
-        self.cancel_booking(id, None)
+        self.cancel_booking(id, None, None)
     }
 
     pub(super) fn restore_booking(
@@ -62,77 +62,44 @@ impl Entry<'_> {
             return Ok(Outcome::Booking(old));
         }
         if placed_from != old.version {
-            let space = keys::SPACE
-                .get(self.store, old.space)
-                .expect("a booking has its space");
-            let current = space.schedule_revision;
-            return Err(Refusal::StaleSchedule { current });
+            return Err(self.stale_schedule(old.space));
         }
         if placement.interval != old.interval {
             return Err(Refusal::BadCommand);
         }
-        if old.is_guest() {
-            host_booked_for(
-                self.store,
-                (self.actor, self.stamp.format),
-                Some(old.user),
-                old.desk,
-            )?;
-        } else {
-            user_booked_for(self.store, self.actor, Some(old.user), old.desk)?;
-        }
         let mut info = keys::booking_info::get(self.store, &old);
         if old.is_guest() {
+            host_booked_for(self.view(), self.actor, Some(old.user), old.desk)?;
             // A guest who has been erased cannot be expected.
             info.guest
                 .as_ref()
                 .ok_or(Refusal::NotFound(Kind::Booking))?;
-            may_host(
-                self.store,
-                self.now(),
-                self.actor,
-                (old.user, None),
-                (old.desk, placement.month()),
-            )?;
+        } else {
+            user_booked_for(self.store, self.actor, Some(old.user), old.desk)?;
         }
-        let candidate = Candidate {
-            user: old.occupant(),
-            desk: old.desk,
-            placement,
-            moving: None,
-        };
-        let host = old.is_guest().then_some(old.user);
-        let place = self.case(candidate)?.hosted_by(host).decide(Rule::ALL)?;
+        let admission = Admission::by(self.view(), self.authority()?, old.user);
+        let admitted = admission
+            .for_guest(old.is_guest())
+            .admit(old.desk, placement)?;
+        check_capacity(self.store, old.desk, query::invited(self.store, &old).len())?;
         let mut booking = Booking {
             cancelled_at: None,
-            slots: place.slots,
-            zone: place.desk.zone,
-            kind: place.desk.kind,
-            local: placement.local,
-            check_in: place.check_in,
-            approval: Added(self.restored_approval(&old, place.needs_approval)?),
-            ..old
+            approval: Added(self.restored_approval(&old, admitted.needs_approval)?),
+            ..admitted.place(old)
         };
-        self.readmit_attendees(&booking)?;
         booking.checked_in_at = booking.checked_in_at.filter(|_| !booking.is_pending());
         self.accept_seat(&mut booking);
-        self.note_request(&booking);
+        self.reset_invitations(&booking);
         if booking.info.0.is_some() {
             info.reason = None;
             // Admitted again, so that the email counts towards the host's limit.
             info.guest = info.guest.map(|guest| {
                 self.disarm(erasure_timer(&booking, guest.timer_due));
-                self.admit_guest(&booking, guest.person)
+                self.admit_guest(&booking, guest.person, admitted.policy.emails_guest)
             });
             keys::booking_info::put(self.store, &booking, &info);
         }
-        self.occupy(&booking);
-        self.save_booking(&mut booking);
-        let totals = self.totals();
-        totals.bookings += 1;
-        totals.bookings_cancelled -= 1;
-        self.record_booked(&booking);
-        self.email_guest(&booking, Topic::Booked);
+        self.commit(&mut booking);
         Ok(Outcome::Booking(booking))
     }
 }

@@ -172,7 +172,7 @@ impl Entry<'_> {
                 self.cancel(booking);
             } else {
                 // It was released in the very entry that ends the hold: its desk is free already.
-                self.save_booking(&mut booking);
+                self.commit(&mut booking);
             }
         }
     }
@@ -262,14 +262,14 @@ impl Entry<'_> {
             wait: wait.id,
             until,
         });
-        self.save_booking(&mut held);
+        self.commit(&mut held);
         self.hold_for(wait, Held { booking, until });
     }
 
     /// Turns a hold into an ordinary booking.
     fn take_hold(&mut self, wait: &Wait, mut held: Booking) -> Booking {
         held.hold = None;
-        self.save_booking(&mut held);
+        self.commit(&mut held);
         self.confirmed(wait, held.id);
         held
     }

@@ -18,16 +18,19 @@
 //! The work of one log entry is bounded by [`MAX_CHECKS_PER_ENTRY`]. The rest is stored, with a timer that is due at once. No
 //! command is decided while a timer is due, so nobody can jump the queue.
 
-use super::{Entry, bookings::Links, waitlist::expires};
+use super::{Entry, bookings::Draft, waitlist::expires};
 use crate::{
+    View,
     accounts::{account::User, unproven::is_stranger},
-    authorization::authority,
+    authorization::Authority,
     bookings::{
+        admission::Admission,
         booking::Hold,
-        judge::{Candidate, Case, Rule, ZoneContext},
+        judge::{Rule, ZoneContext},
+        origin::Origin,
         waitlist::{HOLD_MS, Held, MAX_WAITS_PER_SPACE, Wait, ZonePlacements},
     },
-    command::{Actor, Placement},
+    command::Actor,
     format,
     ids::{DeskId, HallId, MembershipPlanId, SpaceId, TeamId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
@@ -57,6 +60,7 @@ const FREED_PER_RECORD: usize = 64;
 pub(super) type Freed = (SpaceId, DeskId, Interval);
 
 /// The promotion work of one log entry.
+#[derive(Clone)]
 pub(super) struct Promotion {
     pub(super) freed: Vec<Freed>,
     /// Bookings that users gave up.
@@ -177,6 +181,7 @@ impl Entry<'_> {
         layout: &mut LayoutCache,
     ) -> Search {
         let store = reads.reader(self.store);
+        let admission = self.admission_of_wait(&store, user, false);
         let mut zones: BTreeMap<_, Option<Refusal>> = BTreeMap::new();
         let mut search = Search {
             free: None,
@@ -188,7 +193,7 @@ impl Entry<'_> {
         let mut but_for_the_user = Vec::new();
         for desk in desks {
             let context = self.context(layout, desk);
-            let case = self.case_on(&store, user, placements, (desk, &context));
+            let case = admission.case_at(desk, &context, placements.of(desk.zone));
             let broken = zones
                 .entry((desk.zone, desk.kind(), desk.owner() == Some(user)))
                 .or_insert_with(|| case.broken(Rule::OF_WAITING));
@@ -214,7 +219,7 @@ impl Entry<'_> {
             }
             let context = self.context(layout, desk);
             search.checks += 1;
-            let case = self.case_on(&store, user, placements, (desk, &context));
+            let case = admission.case_at(desk, &context, placements.of(desk.zone));
             if case.broken(Rule::WAITED_FOR).is_none() {
                 search.passed_over = true;
                 break;
@@ -223,27 +228,18 @@ impl Entry<'_> {
         search
     }
 
-    fn case_on<'a>(
+    fn admission_of_wait<'a>(
         &self,
         store: &'a dyn Store,
         user: UserId,
-        placements: &'a ZonePlacements,
-        (desk, context): (&'a Desk, &'a ZoneContext),
-    ) -> Case<'a> {
-        let candidate = Candidate {
+        by_staff: bool,
+    ) -> Admission<'a> {
+        let (now, format) = (self.now(), self.stamp.format);
+        Admission::new(
+            View { store, now, format },
+            Origin::Waitlist { by_staff },
             user,
-            desk: desk.id,
-            placement: placements.of(desk.zone),
-            moving: None,
-        };
-        Case::on(
-            store,
-            self.now(),
-            self.stamp.format,
-            candidate,
-            (desk, context),
         )
-        .ahead_only()
     }
 
     /// Offers the desks that this log entry has freed to the waitlists.
@@ -525,37 +521,36 @@ impl Entry<'_> {
         let is_withheld = |user: &User| {
             format::withholds_from_unproven(self.stamp.format) && is_stranger(self.store, user)
         };
-        if !user.is_some_and(|user| user.is_active() && !is_withheld(&user)) {
+        let Some(user) = user.filter(|user| user.is_active() && !is_withheld(user)) else {
             return Offer::Unavailable;
-        }
-        let store = reads.reader(self.store);
-        let case = self.case_on(&store, wait.user, &wait.placements, (desk, context));
-        if let Some(refusal) = case.broken(Rule::ALL) {
-            let is_available =
-                refusal.is_about_the_user() && case.broken(Rule::WAITED_FOR).is_none();
-            return if is_available {
-                Offer::PassedOver
-            } else {
-                Offer::Unavailable
-            };
-        }
-        let mut place = case.place();
-        place.needs_approval = place.needs_approval
-            && !authority(self.store, Actor::Member(wait.user))
-                .is_ok_and(|it| it.manages(desk.space));
+        };
+        let (store, by_staff) = (
+            reads.reader(self.store),
+            Authority::of(&user).manages(desk.space),
+        );
+        let admission = self.admission_of_wait(&store, wait.user, by_staff);
+        let case = admission.case_at(desk, context, wait.placements.of(desk.zone));
+        let admitted = match case.admit() {
+            Ok(admitted) => admitted,
+            Err(refusal)
+                if refusal.is_about_the_user() && case.broken(Rule::WAITED_FOR).is_none() =>
+            {
+                return Offer::PassedOver;
+            }
+            Err(_) => return Offer::Unavailable,
+        };
         // A request can be withdrawn at any time, and a hold would expire even after its approval.
-        let is_hold = wait.hold && !place.needs_approval;
-        let placement: Placement = *wait.placements.of(desk.zone);
-        let until = self.hold_until(placement.interval);
-        let links = Links {
+        let is_hold = wait.hold && !admitted.needs_approval;
+        let until = self.hold_until(admitted.placement.interval);
+        let draft = Draft {
             hold: is_hold.then_some(Hold {
                 wait: wait.id,
                 until,
             }),
-            ..Links::default()
+            ..Draft::default()
         };
-        let booking = self.book(wait.user, &place, &placement, links);
-        self.record_booked(&booking);
+        let booking = self.create(&admitted, draft);
+        self.settle_marked();
         let (booking, user) = (booking.id, wait.user);
         if is_hold {
             self.hold_for(wait.clone(), Held { booking, until });

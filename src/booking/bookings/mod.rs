@@ -1,5 +1,6 @@
 //! Domain types of bookings: single, group and recurring bookings, check-in and waitlists.
 
+pub(crate) mod admission;
 pub mod booking;
 pub mod bulk_cancel;
 pub mod desk_code;
@@ -9,6 +10,7 @@ pub mod group_and_series;
 pub mod info;
 pub mod judge;
 pub mod nearby;
+pub mod origin;
 pub mod recurrence;
 pub mod sheet;
 pub mod waitlist;

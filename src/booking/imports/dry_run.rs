@@ -1,12 +1,12 @@
 //! The dry run of an import: what its batches would do, one after another, without changing the state.
 
 use super::{
-    Batch, BatchOutcome, BookingRow, RowOutcome,
-    judge::{self, Change},
+    Batch, BatchOutcome, RowOutcome,
+    judge::{self, Change, Importer},
 };
 use crate::{
-    Stamp,
-    bookings::judge::Place,
+    Stamp, View,
+    bookings::judge::Admitted,
     command::Actor,
     ids::BookingId,
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
@@ -33,19 +33,20 @@ impl DryRun {
         batch: &Batch,
     ) -> Result<BatchOutcome, Refusal> {
         judge::batch(store, actor, batch)?;
+        let Stamp { now, format, .. } = stamp;
         let mut outcome = BatchOutcome::default();
         match batch {
             Batch::Members { rows, invite } => {
                 for row in rows {
-                    outcome
-                        .rows
-                        .push(match judge::member(store, (stamp, actor), row) {
+                    outcome.rows.push(
+                        match judge::member(View { store, now, format }, actor, row) {
                             Ok(verdict) => {
                                 outcome.invited += u16::from(*invite && verdict.is_uninvited);
                                 verdict.change.outcome()
                             }
                             Err(refusal) => RowOutcome::Refused(refusal),
-                        });
+                        },
+                    );
                 }
             }
             Batch::Bookings {
@@ -54,11 +55,16 @@ impl DryRun {
                 rows,
             } => {
                 let mut scratch = ScratchStore::resume(store, std::mem::take(&mut self.sheets));
+                let importer = Importer {
+                    actor,
+                    space: *space,
+                    schedule_revision: *schedule_revision,
+                };
                 for row in rows {
-                    let schedule = (*space, *schedule_revision);
-                    let change = judge::booking(&scratch, (stamp, actor), schedule, row);
-                    if let Ok(Change::Create((place, _))) = &change {
-                        self.occupy(&mut scratch, row, place);
+                    let store = &scratch;
+                    let change = importer.judge(View { store, now, format }, row);
+                    if let Ok(Change::Create(admitted)) = &change {
+                        self.occupy(&mut scratch, admitted);
                     }
                     let row = change.map_or_else(RowOutcome::Refused, |change| change.outcome());
                     outcome.rows.push(row);
@@ -69,13 +75,13 @@ impl DryRun {
         Ok(outcome)
     }
 
-    fn occupy(&mut self, scratch: &mut ScratchStore<'_>, row: &BookingRow, place: &Place) {
+    fn occupy(&mut self, scratch: &mut ScratchStore<'_>, admitted: &Admitted) {
         self.bookings += 1;
         // Ids count up from the start of the log, so no stored booking has this one.
         let booking = BookingId::from_number(u64::MAX - self.bookings);
-        let (desk, interval) = (&place.desk, row.booking.interval);
+        let (desk, interval) = (&admitted.desk, admitted.placement.interval);
         keys::desk_sheet::insert(scratch, desk.space, desk.id, Taken { interval, booking });
-        if row.is_guest() {
+        if admitted.is_guest {
             return;
         }
         let stay = Stay {
@@ -84,6 +90,6 @@ impl DryRun {
             space: desk.space,
             zone: desk.zone,
         };
-        keys::user_sheet::insert(scratch, row.booking.user, desk.kind(), stay);
+        keys::user_sheet::insert(scratch, admitted.user, desk.kind(), stay);
     }
 }

@@ -4,23 +4,21 @@ use super::{
     Batch, BookingRow, MAX_BOOKING_ROWS, MAX_MEMBER_ROWS, MemberRow, RowOutcome, needs_invitation,
 };
 use crate::{
-    Stamp,
+    View,
     accounts::{
         account::{Role, User},
         unproven::is_stranger,
     },
     authorization::{account_booked_for, check_role, host_booked_for, require_admin},
-    bookings::{
-        booking::Booking,
-        judge::{Candidate, Case, Place, Rule, guests::may_host},
-    },
+    bookings::{admission::Admission, booking::Booking, judge::Admitted, origin::Origin},
     command::{Actor, Grid, ImportRow, Placement},
     format,
-    ids::{DeskId, SpaceId, UserId},
+    ids::{SpaceId, UserId},
     instant::Instant,
     keys,
     memberships::team::MAX_TEAMS,
     reply::{Kind, Refusal},
+    spaces::layout::Desk,
     store::Store,
 };
 
@@ -62,10 +60,11 @@ pub(crate) fn batch(store: &dyn Store, actor: Actor, batch: &Batch) -> Result<()
 }
 
 pub(crate) fn member(
-    store: &dyn Store,
-    (stamp, actor): (Stamp, Actor),
+    view: View<'_>,
+    actor: Actor,
     row: &MemberRow,
 ) -> Result<MemberVerdict, Refusal> {
+    let store = view.store;
     let user = keys::USER_BY_EMAIL
         .get(store, &row.email)
         .and_then(|id| keys::USER.get(store, id));
@@ -109,7 +108,7 @@ pub(crate) fn member(
         || team.is_some_and(|team| team.is_none() || team != user.team())
         || (row.phone.0.is_some() && row.phone != user.phone);
     if differs {
-        check_proven(store, stamp, &user)?;
+        check_proven(view, &user)?;
     }
     Ok(MemberVerdict {
         is_uninvited: needs_invitation(store, &user) && !keys::INVITED.contains(store, user.id),
@@ -121,66 +120,107 @@ pub(crate) fn member(
     })
 }
 
-/// A booking that is already stored passes regardless of the current rules.
-pub(crate) fn booking(
-    store: &dyn Store,
-    (stamp, actor): (Stamp, Actor),
-    schedule: (SpaceId, u32),
-    row: &BookingRow,
-) -> Result<Change<(Place, Placement), Booking>, Refusal> {
-    if let Some(booking) =
-        stored(store, schedule.0, &row.booking).filter(|it| has_guest_of(store, it, row))
-    {
-        let title = || keys::booking_info::get(store, &booking).title;
-        // A title is erased with its guest, and does not come back.
-        let is_erased =
-            || booking.is_guest() && keys::booking_info::get(store, &booking).guest.is_none();
-        if row.title.is_none()
-            || row.title == title()
-            || format::imports_guests(stamp.format) && is_erased()
-        {
-            return Ok(Change::Nothing);
-        }
-        // Nothing would erase a title whose user is gone.
-        check_holder(
-            store,
-            (stamp, actor),
-            (booking.user, booking.is_guest()),
-            booking.desk,
-        )?;
-        return Ok(Change::Update(booking));
-    }
-    match new_row(store, (stamp, actor), schedule, row) {
-        Ok(place) => Ok(Change::Create(place)),
-        // With their reasons, the refusals of a batch would not fit into a stored reply.
-        Err(Refusal::DeskBlocked { blocked, .. }) => Err(Refusal::DeskBlocked {
-            blocked,
-            reason: None,
-        }),
-        Err(refusal) => Err(refusal),
-    }
+/// The importer of bookings, and the schedule that their rows were placed by.
+#[derive(Clone, Copy)]
+pub(crate) struct Importer {
+    pub(crate) actor: Actor,
+    pub(crate) space: SpaceId,
+    pub(crate) schedule_revision: u32,
 }
 
-/// Checks that a row may give this user a booking or a title.
-fn check_holder(
-    store: &dyn Store,
-    (stamp, actor): (Stamp, Actor),
-    (user, is_guest): (UserId, bool),
-    desk: DeskId,
-) -> Result<(), Refusal> {
-    if user == UserId::NOBODY && is_guest {
-        return host_booked_for(store, (actor, stamp.format), Some(user), desk).map(drop);
+impl Importer {
+    /// A booking that is already stored passes regardless of the current rules.
+    pub(crate) fn judge(
+        self,
+        view: View<'_>,
+        row: &BookingRow,
+    ) -> Result<Change<Admitted, Booking>, Refusal> {
+        let store = view.store;
+        let stored = stored(store, self.space, &row.booking);
+        if let Some(booking) = stored.filter(|it| has_guest_of(store, it, row)) {
+            let info = || keys::booking_info::get(store, &booking);
+            // A title is erased with its guest, and does not come back.
+            let is_erased = || booking.is_guest() && info().guest.is_none();
+            if row.title.is_none()
+                || row.title == info().title
+                || format::imports_guests(view.format) && is_erased()
+            {
+                return Ok(Change::Nothing);
+            }
+            // Nothing would erase a title whose user is gone.
+            self.check_holder(view, &row.booking, booking.is_guest())?;
+            return Ok(Change::Update(booking));
+        }
+        let is_out_of_service = |desk: Desk| !desk.active && !desk.is_archived();
+        let is_past = row.booking.interval.ends() <= view.now
+            && format::imports_history_of_inactive_desks(view.format)
+            && keys::DESK
+                .get(store, row.booking.desk)
+                .is_some_and(is_out_of_service);
+        let origin = if is_past {
+            Origin::PastImport
+        } else {
+            Origin::Import
+        };
+        match self.admit(view, origin, &row.booking, row.is_guest()) {
+            Ok(admitted) => Ok(Change::Create(admitted)),
+            // With their reasons, the refusals of a batch would not fit into a stored reply.
+            Err(Refusal::DeskBlocked { blocked, .. }) => Err(Refusal::DeskBlocked {
+                blocked,
+                reason: None,
+            }),
+            Err(refusal) => Err(refusal),
+        }
     }
-    check_proven(
-        store,
-        stamp,
-        &account_booked_for(store, actor, Some(user), desk)?,
-    )
+
+    /// Checks that a row may give its user a booking or a title.
+    fn check_holder(self, view: View<'_>, row: &ImportRow, is_guest: bool) -> Result<(), Refusal> {
+        if row.user == UserId::NOBODY && is_guest {
+            return host_booked_for(view, self.actor, Some(row.user), row.desk).map(drop);
+        }
+        let account = account_booked_for(view.store, self.actor, Some(row.user), row.desk)?;
+        check_proven(view, &account)
+    }
+
+    /// Admits a row that is not stored yet.
+    pub(crate) fn admit(
+        self,
+        view: View<'_>,
+        origin: Origin,
+        row: &ImportRow,
+        is_guest: bool,
+    ) -> Result<Admitted, Refusal> {
+        self.check_holder(view, row, is_guest)?;
+        let placement = Placement {
+            space: self.space,
+            schedule_revision: self.schedule_revision,
+            interval: row.interval,
+            grid: Ok(Grid { slots: row.slots }),
+            // The booking window does not apply to imports.
+            bookable_from: Instant::EPOCH,
+            // A row names no week, so it may be as long as any week is.
+            week: row.interval,
+            local: row.local,
+        };
+        let admission = Admission::new(view, origin, row.user).for_guest(is_guest);
+        let case = admission.case(row.desk, &placement)?;
+        if !case.is_in(self.space) {
+            return Err(Refusal::NotFound(Kind::Desk));
+        }
+        if case.is_over_a_week() {
+            return Err(Refusal::TooLong);
+        }
+        let admitted = case.admit()?;
+        if row.interval.ends() > view.now {
+            admission.check_people(row.desk, &placement)?;
+        }
+        Ok(admitted)
+    }
 }
 
 /// A row is meant for the owner of its address, and an importer cannot vouch for each account in a file.
-fn check_proven(store: &dyn Store, stamp: Stamp, user: &User) -> Result<(), Refusal> {
-    if format::withholds_from_unproven(stamp.format) && is_stranger(store, user) {
+fn check_proven(view: View<'_>, user: &User) -> Result<(), Refusal> {
+    if format::withholds_from_unproven(view.format) && is_stranger(view.store, user) {
         return Err(Refusal::EmailUnverified);
     }
     Ok(())
@@ -203,96 +243,6 @@ fn has_guest_of(store: &dyn Store, booking: &Booking, row: &BookingRow) -> bool 
     let stored = keys::booking_info::get(store, booking).guest;
     let both = stored.zip(guest.as_ref());
     booking.is_guest() && both.is_none_or(|(stored, guest)| stored.person.name == guest.name)
-}
-
-/// A row of a batch that is not stored yet.
-fn new_row(
-    store: &dyn Store,
-    (stamp, actor): (Stamp, Actor),
-    schedule: (SpaceId, u32),
-    row: &BookingRow,
-) -> Result<(Place, Placement), Refusal> {
-    let ImportRow { user, desk, .. } = row.booking;
-    let has_ended = row.booking.interval.ends() <= stamp.now;
-    let is_out_of_service = || {
-        keys::DESK
-            .get(store, desk)
-            .is_some_and(|desk| !desk.active && !desk.is_archived())
-    };
-    let mut rules = Rule::OF_IMPORTS.to_vec();
-    if has_ended && format::imports_history_of_inactive_desks(stamp.format) && is_out_of_service() {
-        rules.retain(|rule| *rule != Rule::DeskActive);
-    }
-    check_holder(store, (stamp, actor), (user, row.is_guest()), desk)?;
-    let occupant = if row.is_guest() { UserId::NOBODY } else { user };
-    let placed = place(
-        store,
-        (stamp, actor),
-        schedule,
-        &row.booking,
-        (occupant, &rules),
-    )?;
-    if row.is_guest() && !has_ended && user != UserId::NOBODY {
-        may_host(
-            store,
-            stamp.now,
-            actor,
-            (user, None),
-            (desk, placed.1.month()),
-        )?;
-    }
-    Ok(placed)
-}
-
-/// A row of [`Command::ImportBookings`](crate::Command::ImportBookings).
-pub(crate) fn new_booking(
-    store: &dyn Store,
-    by: (Stamp, Actor),
-    schedule: (SpaceId, u32),
-    row: &ImportRow,
-) -> Result<(Place, Placement), Refusal> {
-    check_holder(store, by, (row.user, false), row.desk)?;
-    place(store, by, schedule, row, (row.user, Rule::OF_IMPORTS))
-}
-
-fn place(
-    store: &dyn Store,
-    (stamp, actor): (Stamp, Actor),
-    (space, schedule_revision): (SpaceId, u32),
-    row: &ImportRow,
-    (occupant, rules): (UserId, &[Rule]),
-) -> Result<(Place, Placement), Refusal> {
-    let (interval, slots) = (row.interval, row.slots);
-    let placement = Placement {
-        space,
-        schedule_revision,
-        interval,
-        grid: Ok(Grid { slots }),
-        // The booking window does not apply to imports.
-        bookable_from: Instant::EPOCH,
-        // A row names no week, so it may be as long as any week is.
-        week: interval,
-        local: row.local,
-    };
-    let candidate = Candidate {
-        user: occupant,
-        desk: row.desk,
-        placement: &placement,
-        moving: None,
-    };
-    let case = Case::of(store, stamp.now, stamp.format, candidate)?.asked_by(Some(actor));
-    if !case.is_in(space) {
-        return Err(Refusal::NotFound(Kind::Desk));
-    }
-    if case.is_over_a_week() {
-        return Err(Refusal::TooLong);
-    }
-    let mut place = case
-        .hosted_by((occupant != row.user).then_some(row.user))
-        .decide(rules)?;
-    // A booking that is imported after its start needs no check-in.
-    place.check_in = place.check_in.filter(|_| interval.starts() > stamp.now);
-    Ok((place, placement))
 }
 
 impl<New, Old> Change<New, Old> {

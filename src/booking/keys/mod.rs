@@ -26,7 +26,6 @@
 //! | `0x7a` | [`guest_emails`] | host 8 |
 //! | `0x7b` | [`anonymization`] | |
 //! | `0x8f` | [`image_chunk`] | image 8, offset 8 |
-//! | `0x7e` | [`provisional_start`] | booking 8 |
 //! | `0x94` | [`user_by_identity`] | hash of the issuer 32, subject |
 //! | `0x95` | [`identity_of_user`] | user 8, hash of the issuer 32 |
 //! | `0x96` | [`passwords_off`] | |
@@ -50,7 +49,6 @@ pub(crate) mod ledger;
 pub(crate) mod notice;
 pub(crate) mod passwords_off;
 pub(crate) mod pending_work;
-pub(crate) mod provisional_start;
 pub(crate) mod session_by_token;
 pub(crate) mod settings;
 pub(crate) mod space;

@@ -121,11 +121,8 @@ pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<
 }
 
 fn local_start(store: &dyn Store, stay: &Stay) -> LocalStart {
-    let stored = keys::BOOKING
-        .get(store, stay.booking)
-        .map(|booking| booking.local);
-    let local = stored.or_else(|| keys::provisional_start::get(store, stay.booking));
-    local.expect("a sheet names bookings that exist")
+    let booking = keys::BOOKING.get(store, stay.booking);
+    booking.expect("a sheet names bookings that exist").local
 }
 
 /// A month in UTC; `None` beyond the calendar. In every time zone, the local month begins and ends within a day of it.

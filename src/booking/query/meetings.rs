@@ -1,12 +1,15 @@
 //! Queries about meetings: attendees, visitors, requests from the public, and devices.
 
 use crate::{
+    View,
     accounts::{account::User, unproven::is_stranger},
     apply::full,
     bookings::{
+        admission::Admission,
         booking::Booking,
         dry_run::{self, Question},
-        judge::{Candidate, Case, Place, Rule, Verdict, ZoneContext, check_coherent},
+        judge::{Admitted, Verdict, ZoneContext, check_coherent},
+        origin::Origin,
     },
     command::{Actor, Placement},
     ids::{BookingId, DeskId, DeviceId, SpaceId, UserId, VisitorId},
@@ -40,6 +43,14 @@ pub fn attendees(store: &dyn Store, booking: &Booking) -> Vec<Attendee> {
         return Vec::new();
     }
     keys::ATTENDEE.all_of(store, booking.id)
+}
+
+/// The attendees who have neither declined nor been removed.
+#[must_use]
+pub fn invited(store: &dyn Store, booking: &Booking) -> Vec<Attendee> {
+    let mut all = attendees(store, booking);
+    all.retain(Attendee::is_invited);
+    all
 }
 
 #[must_use]
@@ -125,27 +136,21 @@ pub fn is_open_to_requests(store: &dyn Store, desk: &Desk) -> bool {
         && !is_kept_for_teams(store, desk)
 }
 
-/// Judges a request from the public. With an address, the limit on its pending requests applies too.
-pub(crate) fn judge_request(
-    store: &dyn Store,
-    (now, format): (Instant, u32),
-    (desk, placement): (DeskId, &Placement),
+/// Admits a request from the public. With an address, the limit on its pending requests applies too.
+pub(crate) fn admit_request(
+    view: View<'_>,
+    desk: DeskId,
+    placement: &Placement,
     address: Option<&Email>,
-) -> Result<Place, Refusal> {
+) -> Result<Admitted, Refusal> {
     check_coherent(placement)?;
+    let store = view.store;
     let room = keys::DESK
         .get(store, desk)
         .filter(|it| is_open_to_requests(store, it));
     let space = room.ok_or(Refusal::NotFound(Kind::Desk))?.space;
-    let candidate = Candidate {
-        user: UserId::NOBODY,
-        desk,
-        placement,
-        moving: None,
-    };
-    let place = Case::of(store, now, format, candidate)?
-        .ahead_only()
-        .decide(Rule::ALL)?;
+    let admission = Admission::new(view, Origin::Public, UserId::NOBODY).for_guest(true);
+    let admitted = admission.admit(desk, placement)?;
     let pending = keys::PUBLIC_PENDING.all_of(store, space);
     if pending.len() >= MAX_PUBLIC_REQUESTS {
         return Err(full(MAX_PUBLIC_REQUESTS));
@@ -160,10 +165,7 @@ pub(crate) fn judge_request(
     if address.is_some() && pending.iter().filter(is_theirs).count() >= MAX_REQUESTS_PER_ADDRESS {
         return Err(full(MAX_REQUESTS_PER_ADDRESS));
     }
-    Ok(Place {
-        needs_approval: true,
-        ..place
-    })
+    Ok(admitted)
 }
 
 /// Whether a request could be confirmed. Without an address, its limit is not checked, so nobody learns who has asked for a room.
@@ -171,12 +173,12 @@ pub(crate) fn judge_request(
 /// # Errors
 /// The refusal that `apply` would give.
 pub fn check_request(
-    store: &dyn Store,
-    at: (Instant, u32),
-    to: (DeskId, &Placement),
+    view: View<'_>,
+    desk: DeskId,
+    placement: &Placement,
     address: Option<&Email>,
 ) -> Result<(), Refusal> {
-    judge_request(store, at, to, address).map(drop)
+    admit_request(view, desk, placement, address).map(drop)
 }
 
 /// Whether a block overlaps an interval at a desk.
@@ -214,8 +216,7 @@ pub fn device_by_token(store: &dyn Store, token: TokenHash) -> Option<Device> {
 /// # Errors
 /// The refusal that `apply` would give.
 pub fn check_extension(
-    store: &dyn Store,
-    (now, format): (Instant, u32),
+    view: View<'_>,
     booking: &Booking,
     placement: &Placement,
 ) -> Result<(), Refusal> {
@@ -230,12 +231,12 @@ pub fn check_extension(
         moving: Some(booking.id),
         for_guest: false,
     };
-    for finding in dry_run::check(store, now, format, &question, placement)? {
+    for finding in dry_run::check(view, &question, placement)? {
         if let Verdict::Broken(refusal) = finding.verdict {
             return Err(refusal);
         }
     }
-    let mut uses = dry_run::uses(store, now, format, &question, &[*placement])?.into_iter();
+    let mut uses = dry_run::uses(view, &question, &[*placement])?.into_iter();
     if uses.any(|it| it.cover != Cover::Included || matches!(it.after.source, Source::Pass(_))) {
         return Err(Refusal::Forbidden);
     }

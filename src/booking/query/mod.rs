@@ -44,7 +44,7 @@ pub use listing::{
 pub use mail::{failed_email, failed_emails, mail_outbox, preferences};
 pub use meetings::{
     EntryRights, MAX_ATTENDED, attended_by, attendee, attendees, booking_of_request,
-    check_extension, check_request, device, device_by_token, devices, entry, is_blocked,
+    check_extension, check_request, device, device_by_token, devices, entry, invited, is_blocked,
     is_kept_for_teams, is_open_to_requests, visitor, visitors_of, visitors_within,
 };
 pub use memberships::{

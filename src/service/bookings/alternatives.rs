@@ -31,7 +31,7 @@ impl Service {
         question: Option<Question>,
         but: &BTreeSet<DeskId>,
     ) -> Option<Vec<(String, String)>> {
-        let (store, now, format) = (view.store, view.now, view.format);
+        let store = view.store;
         let desk = query::desk(store, desk)?;
         let whole = self.whole_space(view, desk.space)?;
         let (_, desks) = whole.halls.iter().find(|(hall, _)| hall.id == desk.hall)?;
@@ -41,10 +41,8 @@ impl Service {
             desks,
         };
         let mut desk_filter = match question {
-            Some(question) => {
-                DeskFilter::for_question(store, now, format, &question, interval).ok()?
-            }
-            None => DeskFilter::for_anybody(store, now, format),
+            Some(question) => DeskFilter::for_question(view.judged(), &question, interval).ok()?,
+            None => DeskFilter::for_anybody(view.judged()),
         };
         let mut placements = BTreeMap::new();
         let could_be_had = |other: &&Desk| {

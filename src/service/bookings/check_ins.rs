@@ -111,13 +111,7 @@ impl Service {
         let ends = self.read(Some(caller), Consistency::LOCAL, |view| {
             let first = place_walk_in(view, caller, desk, None).ok()??;
             let (question, space) = (walk_in(caller, desk), space_at(view, desk).ok()?);
-            let filter = DeskFilter::for_question(
-                view.store,
-                view.now,
-                view.format,
-                &question,
-                first.interval,
-            );
+            let filter = DeskFilter::for_question(view.judged(), &question, first.interval);
             let (mut filter, known) = (filter.ok()?, query::desk(view.store, desk)?);
             let slots = Schedule::of(&space).ok()?.slots(first.local.date);
             let ends = slots.iter().map(|slot| slot.interval.ends());

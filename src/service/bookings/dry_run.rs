@@ -114,8 +114,7 @@ fn judge(
         if let Some(booking) = &booking {
             placement = for_move(view, booking, desk, placement)?;
         }
-        let mut findings =
-            check(view.store, view.now, view.format, &question, &placement).map_err(refused)?;
+        let mut findings = check(view.judged(), &question, &placement).map_err(refused)?;
         // It was placed by the very state that it is judged by.
         findings.retain(|finding| finding.rule != Rule::Schedule);
         if findings.iter().all(|it| it.verdict == Verdict::Satisfied) {
@@ -126,7 +125,7 @@ fn judge(
     // A booking moves to one place only.
     passed.truncate(if booking.is_some() { 1 } else { passed.len() });
     Ok(DryRunResult {
-        uses: uses(view.store, view.now, view.format, &question, &passed).map_err(refused)?,
+        uses: uses(view.judged(), &question, &passed).map_err(refused)?,
         desk,
         time_zone: space.details.time_zone.clone(),
         intervals,

@@ -193,12 +193,7 @@ impl Places {
         })?;
         Some(BookingWithPlace {
             running: Running::of(view, booking),
-            is_declinable: may_decline(
-                view.store,
-                (view.now, view.format),
-                Actor::Member(booking.user),
-                booking,
-            ),
+            is_declinable: may_decline(view.judged(), Actor::Member(booking.user), booking),
             desk,
             space,
             hall,

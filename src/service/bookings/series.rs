@@ -105,7 +105,7 @@ impl Service {
             self.read_local(
                 |view| match prepare_series(view, caller, wanted).ok()?.command {
                     Command::CreateSeries { occurrences, .. } => {
-                        uses(view.store, view.now, view.format, &question, &occurrences).ok()
+                        uses(view.judged(), &question, &occurrences).ok()
                     }
                     _ => None,
                 },

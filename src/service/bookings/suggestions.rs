@@ -125,12 +125,7 @@ fn free(view: &ReadView<'_>, user: UserId, wanted: &SuggestionQuery) -> Result<F
         ..AvailabilityQuery::day(as_space.local.date)
     };
     desks.retain(filter.desks(&halls.iter().collect::<Vec<_>>()));
-    let mut desk_filter = DeskFilter::for_organiser(
-        view.store,
-        (view.now, view.format),
-        user,
-        (space.id, interval),
-    );
+    let mut desk_filter = DeskFilter::for_organiser(view.judged(), user, space.id, interval);
     desks.retain(|desk| {
         let in_zone = desk.zone.and_then(|zone| in_zones.get(&zone));
         desk_filter.passes(desk, in_zone.unwrap_or(&as_space))

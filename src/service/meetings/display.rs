@@ -172,8 +172,7 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
             .filter(|_| booking.approval.0.is_none());
         let is_allowed = |it: &Action| match command(view, display, *it) {
             Ok(DeviceAction::Extend { placement, .. }) => {
-                query::check_extension(view.store, (view.now, view.format), booking, &placement)
-                    .is_ok()
+                query::check_extension(view.judged(), booking, &placement).is_ok()
             }
             _ => false,
         };

@@ -203,12 +203,7 @@ impl Service {
                     .iter()
                     .map(|it| (it.key.to_string(), to_json(&it.value))),
             );
-            let checked = query::check_request(
-                view.store,
-                (view.now, view.format),
-                (wanted.desk, &placement),
-                None,
-            );
+            let checked = query::check_request(view.judged(), wanted.desk, &placement, None);
             checked.map_err(|refusal| discreet(Failure::refused(refusal, view.index)))?;
             Ok(SealedRequest {
                 desk: wanted.desk,
@@ -343,12 +338,7 @@ fn confirmation(
         (request.interval.starts(), request.interval.ends())
     })?;
     if query::booking_of_request(view.store, token).is_none() {
-        let checked = query::check_request(
-            view.store,
-            (view.now, view.format),
-            (desk, &placement),
-            guest.email.as_ref(),
-        );
+        let checked = query::check_request(view.judged(), desk, &placement, guest.email.as_ref());
         checked.map_err(|refusal| Failure::refused(refusal, view.index))?;
     }
     let given: GivenAnswers = serde_json::from_str(&request.answers).unwrap_or_default();

@@ -1,12 +1,10 @@
 //! Changing the upcoming bookings of a series, all or none.
-//!
-//! Each booking is moved as a single one is. The moves are first made on a copy of the state, which finds every conflict.
+//! Each is changed as a single one is, and every conflict is reported.
 
 use super::limit_reasons;
 use crate::{
-    apply::Entry,
+    apply::{Entry, bookings::Patch},
     bookings::group_and_series::{Conflict, SeriesChange},
-    keys,
     reply::{Outcome, Refusal},
 };
 
@@ -23,13 +21,9 @@ impl Entry<'_> {
             })
             .map(|it| (it.id, it.version));
         if !reached.eq(change.moves.iter().map(|(id, to)| (*id, to.placed_from))) {
-            let space = keys::SPACE.get(self.store, series.space);
-            let current = space.map_or(0, |space| space.schedule_revision);
-            return Err(Refusal::StaleSchedule { current });
+            return Err(self.stale_schedule(series.space));
         }
-        self.try_out(|copy| copy.change_occurrences(change))?;
-        self.change_occurrences(change)
-            .expect("it has passed on a copy of this state");
+        self.atomically(|entry| entry.change_occurrences(change))?;
         let bookings = series
             .bookings()
             .map(|id| self.stored_booking(id))
@@ -40,11 +34,12 @@ impl Entry<'_> {
     fn change_occurrences(&mut self, change: &SeriesChange) -> Result<(), Refusal> {
         let mut conflicts = Vec::new();
         for ((id, to), part) in change.moves.iter().zip(0u16..) {
-            let changed = match &change.title {
-                Some(title) => self.set_title(*id, title.clone(), None, Some(*to)),
-                None => self.move_booking(*id, to.desk, &to.placement, (None, None)),
+            let patch = Patch {
+                to: Some((*to).into()),
+                title: change.title.clone(),
+                ..Patch::default()
             };
-            match changed {
+            match self.change_booking(*id, patch) {
                 Ok(_) => self.settle_marked(),
                 Err(refusal) if refusal.is_transient() => return Err(refusal),
                 Err(refusal) => conflicts.push(Conflict { part, refusal }),

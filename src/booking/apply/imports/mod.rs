@@ -1,26 +1,25 @@
 //! Importing a batch of members or bookings. The rules are in [`crate::imports`].
 
-use super::{Entry, bookings::Links, guests::erasure_timer};
+use super::{
+    Entry,
+    bookings::{Draft, Patch},
+};
 use crate::{
     accounts::{
         account::{DetailsChange, ProfileChange},
         identity::Identity,
     },
-    bookings::{
-        booking::Booking,
-        info::{BookingInfo, Guest, StoredGuest},
-    },
-    format::Added,
+    bookings::{info::NewInfo, origin::Origin},
+    command::{ImportRow, MAX_IMPORT_ROWS},
     ids::SpaceId,
     imports::{
         Batch, BatchOutcome, BookingRow, MemberRow, RowOutcome,
-        judge::{self, Change},
+        judge::{self, Change, Importer},
     },
-    instant::DAY_MS,
     keys,
     ledger::EventKind,
     memberships::terms::MembershipChange,
-    reply::{Outcome, Refusal},
+    reply::{Invalid, Kind, MAX_IMPORT_REFUSALS, Outcome, Refusal},
 };
 
 const JUDGED: &str = "the row has passed the same checks";
@@ -41,9 +40,9 @@ impl Entry<'_> {
                 schedule_revision,
                 rows,
             } => {
-                let mut bookings = 0;
+                let (importer, mut bookings) = (self.importer(space, schedule_revision), 0);
                 for row in rows {
-                    let row = self.import_booking((space, schedule_revision), row);
+                    let row = self.import_booking(importer, row);
                     bookings += u32::from(row == Ok(RowOutcome::Created));
                     outcome.rows.push(row.unwrap_or_else(RowOutcome::Refused));
                 }
@@ -61,7 +60,7 @@ impl Entry<'_> {
         invite: bool,
         invited: &mut u16,
     ) -> Result<RowOutcome, Refusal> {
-        let verdict = judge::member(self.store, (self.stamp, self.actor), &row)?;
+        let verdict = judge::member(self.view(), self.actor, &row)?;
         let outcome = verdict.change.outcome();
         let team = row.team.0.map(|name| self.team_named(name)).transpose()?;
         let user = match verdict.change {
@@ -102,52 +101,85 @@ impl Entry<'_> {
         Ok(outcome)
     }
 
+    fn importer(&self, space: SpaceId, schedule_revision: u32) -> Importer {
+        Importer {
+            actor: self.actor,
+            space,
+            schedule_revision,
+        }
+    }
+
     fn import_booking(
         &mut self,
-        schedule: (SpaceId, u32),
+        importer: Importer,
         row: BookingRow,
     ) -> Result<RowOutcome, Refusal> {
-        let change = judge::booking(self.store, (self.stamp, self.actor), schedule, &row)?;
+        let change = importer.judge(self.view(), &row)?;
         let outcome = change.outcome();
         match change {
-            Change::Create((place, placement)) => {
-                let is_guest = row.guest.0.is_some();
-                let guest = row.guest.0.flatten();
-                let links = Links {
-                    is_guest,
-                    has_info: row.title.is_some() || guest.is_some(),
-                    is_imported: true,
-                    ..Links::default()
+            Change::Create(admitted) => {
+                let info = NewInfo {
+                    title: row.title,
+                    guest: row.guest.0.flatten(),
+                    ..NewInfo::default()
                 };
-                let booking = self.book(row.booking.user, &place, &placement, links);
-                if links.has_info {
-                    let info = BookingInfo {
-                        title: row.title,
-                        guest: guest.map(|guest| self.import_guest(&booking, guest)),
-                        reason: None,
-                        answers: Default::default(),
-                        request_token: Default::default(),
-                    };
-                    keys::booking_info::put(self.store, &booking, &info);
-                }
+                let info = Some(info).filter(|it| *it != NewInfo::default());
+                self.create(&admitted, Draft::with(info));
             }
             Change::Update(booking) => {
-                self.set_title(booking.id, row.title, None, None)?;
+                let patch = Patch {
+                    title: Some(row.title),
+                    ..Patch::default()
+                };
+                self.change_booking(booking.id, patch)?;
             }
             Change::Nothing => {}
         }
         Ok(outcome)
     }
 
-    /// The record of an imported guest, who is sent no email. Sets the timer that erases it.
-    fn import_guest(&mut self, booking: &Booking, person: Guest) -> StoredGuest {
-        let timer_due = booking.interval.ends().max(self.now()).plus_ms(DAY_MS);
-        self.arm(erasure_timer(booking, timer_due));
-        StoredGuest {
-            person,
-            emailed: false,
-            timer_due,
-            missed_change: Added(None),
+    pub(super) fn import_bookings(
+        &mut self,
+        space: SpaceId,
+        schedule_revision: u32,
+        rows: &[ImportRow],
+    ) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let present = keys::SPACE.get(self.store, space);
+        let current = present
+            .ok_or(Refusal::NotFound(Kind::Space))?
+            .schedule_revision;
+        if rows.len() > MAX_IMPORT_ROWS {
+            return Err(Refusal::Invalid(Invalid::ImportRows));
         }
+        if schedule_revision != current {
+            return Err(Refusal::StaleSchedule { current });
+        }
+        let (mut accepted, mut refused, mut first_refusals) = (0, 0, Vec::new());
+        for (row, number) in rows.iter().zip(0u16..) {
+            match self
+                .importer(space, current)
+                .admit(self.view(), Origin::Import, row, false)
+            {
+                Ok(admitted) => {
+                    self.create(&admitted, Draft::default());
+                    accepted += 1;
+                }
+                Err(refusal) => {
+                    refused += 1;
+                    if first_refusals.len() < MAX_IMPORT_REFUSALS {
+                        first_refusals.push((number, refusal));
+                    }
+                }
+            }
+        }
+        if accepted > 0 {
+            self.record(space, EventKind::Imported { bookings: accepted });
+        }
+        Ok(Outcome::Imported {
+            accepted,
+            refused,
+            first_refusals,
+        })
     }
 }

@@ -6,7 +6,6 @@ use crate::{
     bookings::booking::Booking,
     format::Added,
     ids::BookingId,
-    instant::Interval,
     keys::{
         self,
         timer::{Timer, TimerKind},
@@ -29,11 +28,10 @@ impl Entry<'_> {
             return Ok(Outcome::Booking(booking));
         }
         check_pending(&booking, expected_version)?;
-        self.stop_awaiting_decision(&booking);
         booking.approval = Added(Some(Approval::Approved));
-        self.save_booking(&mut booking);
+        self.commit(&mut booking);
         self.record(booking.space, EventKind::Approved { booking: id });
-        self.email_guest(&booking, Topic::Booked);
+        self.notify_invitees(&booking, Topic::Booked);
         Ok(Outcome::Booking(booking))
     }
 
@@ -49,11 +47,11 @@ impl Entry<'_> {
         }
         check_pending(&booking, expected_version)?;
         self.record(booking.space, EventKind::Declined { booking: id });
-        let mut booking = self.cancel_as(booking, Approval::Declined);
-        if let Some(reason) = reason {
-            self.give_reason(&mut booking, reason);
-        }
-        Ok(Outcome::Booking(booking))
+        Ok(Outcome::Booking(self.cancel_as(
+            booking,
+            Approval::Declined,
+            reason,
+        )))
     }
 
     fn booking_to_decide(&self, id: BookingId) -> Result<Booking, Refusal> {
@@ -71,20 +69,7 @@ impl Entry<'_> {
                 booking: booking.id,
             },
         );
-        self.cancel_as(booking, Approval::Expired);
-    }
-
-    /// Makes a booking that is being changed pending. It has this check-in window at its new place.
-    pub(in crate::apply) fn request_again(
-        &mut self,
-        booking: &mut Booking,
-        check_in: Option<Interval>,
-    ) {
-        if !booking.is_pending() {
-            booking.approval = Added(Some(Approval::PendingAgain));
-            (booking.checked_in_at, booking.check_in) = (None, check_in);
-            self.note_request(booking);
-        }
+        self.cancel_as(booking, Approval::Expired, None);
     }
 
     /// The approval of a cancelled booking that is restored. Undo by staff does not approve a request that can still be decided.

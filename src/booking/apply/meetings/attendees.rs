@@ -1,73 +1,23 @@
-//! Changing a booking's attendees and answers, and the attendees' emails. See [`crate::meetings::attendee`].
+//! Changing a booking's attendees, and the attendees' emails. See [`crate::meetings::attendee`].
 
 use crate::{
     accounts::unproven::is_stranger,
-    apply::{Entry, check_version, full},
+    apply::{Entry, full},
     authorization::own_booking,
     bookings::{booking::Booking, judge::guests::check_capacity},
-    command::{Actor, MoveTo},
-    format::{self, Added},
+    command::Actor,
+    format,
     ids::BookingId,
     keys,
     ledger::EventKind,
     mail::Topic,
-    meetings::{
-        DetailsChange,
-        attendee::{Attendance, Attendee, MAX_ATTENDEES_EVER, Person, check_people},
-        question::check_answers,
-    },
+    meetings::attendee::{Attendance, Attendee, MAX_ATTENDEES_EVER, Person},
     query,
     reply::{Kind, Outcome, Refusal},
 };
 
 impl Entry<'_> {
-    /// It writes before its last check, so it must have passed on a copy of the state.
-    pub(super) fn change_booking_details(
-        &mut self,
-        id: BookingId,
-        change: DetailsChange,
-        expected_version: Option<u32>,
-        to: Option<MoveTo>,
-    ) -> Result<Outcome, Refusal> {
-        let old = own_booking(self.store, self.actor, id)?;
-        check_version(expected_version, old.version)?;
-        check_answers(change.answers.as_deref())?;
-        let before = (
-            keys::booking_info::get(self.store, &old).answers,
-            query::attendees(self.store, &old),
-        );
-        // Those who leave go first and those who join come last, so that a smaller room fits and nobody gets two emails.
-        if let Some(people) = &change.attendees {
-            check_people(people)?;
-            self.remove_attendees_but(&old, people);
-        }
-        let title = change
-            .title
-            .unwrap_or_else(|| keys::booking_info::get(self.store, &old).title);
-        self.set_title(id, title, None, to)?;
-        let mut booking = self.stored_booking(id);
-        booking.info = Added(Some(()));
-        if let Some(answers) = change.answers {
-            let mut info = keys::booking_info::get(self.store, &booking);
-            info.answers = Added(Some(answers).filter(|it| !it.is_empty()));
-            keys::booking_info::put(self.store, &booking, &info);
-        }
-        if let Some(people) = change.attendees {
-            self.add_attendees(&booking, people)?;
-        }
-        if before
-            != (
-                keys::booking_info::get(self.store, &booking).answers,
-                query::attendees(self.store, &booking),
-            )
-        {
-            self.save_booking(&mut booking);
-            self.record(booking.space, EventKind::DetailsChanged { booking: id });
-        }
-        Ok(Outcome::Booking(self.stored_booking(id)))
-    }
-
-    fn remove_attendees_but(&mut self, booking: &Booking, people: &[Person]) {
+    pub(in crate::apply) fn remove_attendees_but(&mut self, booking: &Booking, people: &[Person]) {
         for mut attendee in query::attendees(self.store, booking) {
             if attendee.state != Attendance::Removed
                 && !people.iter().any(|it| it.is(&attendee.person))
@@ -81,19 +31,17 @@ impl Entry<'_> {
         }
     }
 
-    fn add_attendees(&mut self, booking: &Booking, people: Vec<Person>) -> Result<(), Refusal> {
-        let invited = |entry: &Self| {
-            query::attendees(entry.store, booking)
-                .iter()
-                .filter(|it| it.is_invited())
-                .count()
-        };
-        let before = invited(self);
+    pub(in crate::apply) fn add_attendees(
+        &mut self,
+        booking: &Booking,
+        people: Vec<Person>,
+    ) -> Result<(), Refusal> {
+        let before = query::invited(self.store, booking).len();
         self.invite(booking, people);
         if query::attendees(self.store, booking).len() > MAX_ATTENDEES_EVER {
             return Err(full(MAX_ATTENDEES_EVER));
         }
-        match invited(self) {
+        match query::invited(self.store, booking).len() {
             now if now == before => Ok(()),
             _ if !booking.is_active() || booking.interval.ends() <= self.now() => {
                 Err(Refusal::AlreadyStarted)
@@ -229,21 +177,12 @@ impl Entry<'_> {
         );
     }
 
-    /// Checks that the attendees of a booking that is being restored still fit. Their invitations count towards the limit again.
-    pub(in crate::apply) fn readmit_attendees(&mut self, booking: &Booking) -> Result<(), Refusal> {
-        let mut invited = query::attendees(self.store, booking);
-        invited.retain(Attendee::is_invited);
-        check_capacity(self.store, booking.desk, invited.len())?;
-        for attendee in invited {
-            self.save_attendee(
-                booking,
-                &Attendee {
-                    emailed: false,
-                    ..attendee
-                },
-            );
+    /// Makes the invitations of a booking that is being restored count towards the limit again.
+    pub(in crate::apply) fn reset_invitations(&mut self, booking: &Booking) {
+        for mut attendee in query::invited(self.store, booking) {
+            attendee.emailed = false;
+            self.save_attendee(booking, &attendee);
         }
-        Ok(())
     }
 
     fn save_attendee(&mut self, booking: &Booking, attendee: &Attendee) {
@@ -260,14 +199,12 @@ impl Entry<'_> {
         own.retain(is_own);
         own.first().ok_or(Refusal::NotFound(Kind::Booking))?;
         for mut attendee in own.into_iter().filter(Attendee::is_invited) {
-            let mut booking = self.stored_booking(id);
+            let booking = self.stored_booking(id);
             self.email_attendee(&booking, &mut attendee, Topic::Cancelled);
             attendee.state = Attendance::Declined;
             self.save_attendee(&booking, &attendee);
-            // The index stays, since it leads to the notice of a bulk cancel.
-            booking.version += 1;
-            keys::BOOKING.save(self.store, &booking);
             self.record(booking.space, EventKind::DetailsChanged { booking: id });
+            self.commit_version(booking);
         }
         Ok(Outcome::Done)
     }

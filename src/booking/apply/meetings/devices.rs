@@ -5,13 +5,19 @@
 use std::collections::BTreeSet;
 
 use crate::{
-    apply::{Entry, check_unknown, full},
+    apply::{
+        Entry,
+        bookings::{Draft, Patch},
+        check_unknown, full,
+    },
     bookings::{
+        admission::Admission,
         booking::Booking,
         info::{Guest, NewInfo},
-        judge::ZoneContext,
+        judge::{ZoneContext, check_coherent},
+        origin::Origin,
     },
-    command::{Actor, Placement},
+    command::{Actor, MoveTo, Placement},
     ids::{BookingId, DeskId, DeviceId, UserId},
     instant::Interval,
     keys,
@@ -199,13 +205,14 @@ impl Entry<'_> {
         {
             return Err(Refusal::Forbidden);
         }
-        // The audit log names the device before the events that it causes.
-        self.try_out(|copy| copy.act(&device, action.clone()))?;
-        self.record(
-            device.settings.space,
-            EventKind::DeviceUsed { device: device.id },
-        );
-        self.act(&device, action)
+        self.atomically(|entry| {
+            // The audit log names the device before the events that it causes.
+            entry.record(
+                device.settings.space,
+                EventKind::DeviceUsed { device: device.id },
+            );
+            entry.act(&device, action)
+        })
     }
 
     fn act(&mut self, device: &Device, action: DeviceAction) -> Result<Outcome, Refusal> {
@@ -235,17 +242,23 @@ impl Entry<'_> {
                 if !old.is_running(self.now()) || !placement.interval.covers(old.interval) {
                     return Err(Refusal::NotRunning);
                 }
-                self.check_added(device, (old.desk, &placement), Some(&old))?;
-                query::check_extension(
-                    self.store,
-                    (self.now(), self.stamp.format),
-                    &old,
-                    &placement,
-                )?;
-                self.move_booking(booking, None, &placement, (None, Some(placed_from)))
+                self.check_added(device, old.desk, &placement, Some(&old))?;
+                query::check_extension(self.view(), &old, &placement)?;
+                let to = MoveTo {
+                    desk: None,
+                    placement,
+                    placed_from,
+                };
+                self.change_booking(
+                    booking,
+                    Patch {
+                        to: Some(to.into()),
+                        ..Patch::default()
+                    },
+                )
             }
             DeviceAction::BookNow { desk, placement } => {
-                self.check_added(device, (desk, &placement), None)?;
+                self.check_added(device, desk, &placement, None)?;
                 if placement.interval.starts() > self.now() {
                     return Err(Refusal::NotRunning);
                 }
@@ -259,7 +272,12 @@ impl Entry<'_> {
                     guest: Some(Guest { name, email: None }),
                     ..NewInfo::default()
                 };
-                self.create_booking_with_info(Some(UserId::NOBODY), desk, &placement, info)
+                check_coherent(&placement)?;
+                let admission = Admission::new(self.view(), Origin::Display, UserId::NOBODY);
+                let admitted = admission.for_guest(true).admit(desk, &placement)?;
+                Ok(Outcome::Booking(
+                    self.create(&admitted, Draft::with(Some(info))),
+                ))
             }
         }
     }
@@ -286,7 +304,8 @@ impl Entry<'_> {
     fn check_added(
         &self,
         device: &Device,
-        (desk, placement): (DeskId, &Placement),
+        desk: DeskId,
+        placement: &Placement,
         old: Option<&Booking>,
     ) -> Result<(), Refusal> {
         let desk = keys::DESK

@@ -8,7 +8,10 @@ mod public_requests;
 mod staff;
 mod visitors;
 
-use super::Entry;
+use super::{
+    Entry,
+    bookings::{Destination, Details, Patch},
+};
 use crate::{
     instant::{DAY_MS, Instant},
     keys::{self, timer::Timer},
@@ -34,11 +37,16 @@ impl Entry<'_> {
                 expected_version,
                 to,
             } => {
-                // A refused move must leave the attendees as they were.
-                self.try_out(|copy| {
-                    copy.change_booking_details(booking, change.clone(), expected_version, to)
-                })?;
-                self.change_booking_details(booking, change, expected_version, to)
+                let patch = Patch {
+                    expected_version,
+                    to: to.map(Destination::from),
+                    title: change.title,
+                    details: Some(Details {
+                        answers: change.answers,
+                        attendees: change.attendees,
+                    }),
+                };
+                self.change_booking(booking, patch)
             }
             MeetingCommand::DeclineAttendance { booking } => self.decline_attendance(booking),
             MeetingCommand::CheckInAttendee { booking, number } => {
@@ -58,7 +66,7 @@ impl Entry<'_> {
                 placement,
                 guest,
                 answers,
-            } => self.confirm_request(token, (desk, &placement), guest, answers),
+            } => self.confirm_request(token, desk, &placement, guest, answers),
             MeetingCommand::WithdrawRequest { token } => self.withdraw_request(token),
             MeetingCommand::CreateDevice { settings, token } => self.create_device(settings, token),
             MeetingCommand::ChangeDevice { device, settings } => {

@@ -1,16 +1,14 @@
 //! Requests from the public. A requester is a guest without a host, whose booking always needs approval.
 
 use crate::{
-    apply::{Entry, bookings::Links},
+    apply::{Entry, bookings::Draft},
     bookings::{
-        info::{BookingInfo, Guest},
+        info::{Guest, NewInfo},
         judge::{may_change, may_give_up},
     },
     command::Placement,
     format::Added,
-    ids::{DeskId, UserId},
-    keys,
-    mail::Topic,
+    ids::DeskId,
     meetings::question::{Answer, check_answers},
     query,
     reply::{Outcome, Refusal},
@@ -21,7 +19,8 @@ impl Entry<'_> {
     pub(super) fn confirm_request(
         &mut self,
         token: TokenHash,
-        to: (DeskId, &Placement),
+        desk: DeskId,
+        placement: &Placement,
         guest: Guest,
         answers: Vec<Answer>,
     ) -> Result<Outcome, Refusal> {
@@ -31,32 +30,17 @@ impl Entry<'_> {
         }
         check_answers(Some(&answers))?;
         let address = guest.email.as_ref().ok_or(Refusal::BadCommand)?;
-        let place = query::meetings::judge_request(
-            self.store,
-            (self.now(), self.stamp.format),
-            to,
-            Some(address),
-        )?;
-        let links = Links {
-            is_guest: true,
-            has_info: true,
-            ..Links::default()
-        };
-        let booking = self.book(UserId::NOBODY, &place, to.1, links);
-        self.record_booked(&booking);
-        let mut guest = self.admit_guest(&booking, guest);
-        // The address has just been confirmed, so no limit applies.
-        guest.emailed = true;
-        let info = BookingInfo {
+        let admitted = query::meetings::admit_request(self.view(), desk, placement, Some(address))?;
+        let info = NewInfo {
             guest: Some(guest),
             answers: Added(Some(answers).filter(|it| !it.is_empty())),
-            request_token: Added(Some(token)),
-            ..BookingInfo::default()
+            ..NewInfo::default()
         };
-        keys::booking_info::put(self.store, &booking, &info);
-        keys::BOOKING_BY_REQUEST.put(self.store, token, &booking.id);
-        self.email_guest(&booking, Topic::Booked);
-        Ok(Outcome::Booking(booking))
+        let draft = Draft {
+            request_token: Some(token),
+            ..Draft::with(Some(info))
+        };
+        Ok(Outcome::Booking(self.create(&admitted, draft)))
     }
 
     pub(super) fn withdraw_request(&mut self, token: TokenHash) -> Result<Outcome, Refusal> {

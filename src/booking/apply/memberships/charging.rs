@@ -71,18 +71,24 @@ impl Entry<'_> {
         );
     }
 
-    pub(in crate::apply) fn settle_marked(&mut self) {
-        let mut teams = Vec::new();
+    /// Brings the charges of the marked months up to date.
+    pub(in crate::apply) fn charge_marked(&mut self) {
         for (month, cause) in std::mem::take(&mut self.unsettled) {
             let settlement = settle(self.store, month, cause, &|_| {});
             for (allowance, cover, difference) in settlement.changes() {
                 if let (Source::Team(team), Cover::Included, ..0) =
                     (allowance.source, cover, difference)
                 {
-                    teams.push((team, month.1));
+                    self.refunded.push((team, month.1));
                 }
             }
         }
+    }
+
+    /// As [`Self::charge_marked`], and lets the members of a team use what it has got back.
+    pub(in crate::apply) fn settle_marked(&mut self) {
+        self.charge_marked();
+        let mut teams = std::mem::take(&mut self.refunded);
         teams.sort_unstable();
         teams.dedup();
         // What the team got back covers its overage first. A colleague may be waiting for the rest.

@@ -5,18 +5,12 @@
 
 use super::{Case, Rule};
 use crate::{
-    bookings::booking::Booking,
-    command::Actor,
-    format,
-    ids::DeskId,
-    instant::{Instant, Interval},
-    keys,
+    View, bookings::booking::Booking, command::Actor, format, ids::DeskId, instant::Interval, keys,
     spaces::layout::Rules,
-    store::Store,
 };
 
 /// Whether a booking that moves to this desk and interval only gives time back.
-pub(crate) fn only_shrinks(booking: &Booking, (desk, interval): (DeskId, Interval)) -> bool {
+pub(crate) fn only_shrinks(booking: &Booking, desk: DeskId, interval: Interval) -> bool {
     booking.desk == desk && booking.interval.covers(interval)
 }
 
@@ -24,12 +18,7 @@ pub(crate) fn only_shrinks(booking: &Booking, (desk, interval): (DeskId, Interva
 /// cancellation deadline nor its start binds them until they check in or change it. Where nobody checks in, the right ends with the first
 /// slot, or a seat could be used all day and then given back.
 #[must_use]
-pub fn may_decline(
-    store: &dyn Store,
-    (now, format): (Instant, u32),
-    actor: Actor,
-    booking: &Booking,
-) -> bool {
+pub fn may_decline(View { store, now, format }: View<'_>, actor: Actor, booking: &Booking) -> bool {
     let group = || keys::GROUP.get(store, booking.group?);
     let parts = if booking.check_in.is_some() {
         1
@@ -53,9 +42,8 @@ impl<'a> Case<'a> {
     }
 
     pub(super) fn only_shrinks(&self) -> bool {
-        let to = (self.desk.id, self.interval());
         let moving = self.candidate.moving;
-        moving.is_some_and(|moving| only_shrinks(moving.booking, to))
+        moving.is_some_and(|moving| only_shrinks(moving.booking, self.desk.id, self.interval()))
     }
 
     /// Whether a change may break this rule, because the booking breaks it as much already. The quotas, the buffer and assigned desks

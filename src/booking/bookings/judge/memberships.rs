@@ -29,11 +29,16 @@ pub(super) struct Membership {
 
 impl Case<'_> {
     /// Saves reading the candidate's user again.
-    pub(crate) fn with_account(mut self, account: &User) -> Self {
-        if account.id == self.candidate.user {
+    pub(crate) fn with_account(mut self, account: Option<&User>) -> Self {
+        if let Some(account) = account {
             self.membership = self.membership_of(account).into();
         }
         self
+    }
+
+    /// The host whose allowances and assigned desk a guest may use.
+    fn host(&self) -> Option<UserId> {
+        (self.candidate.host).filter(|_| format::treats_guests_as_their_hosts(self.format))
     }
 
     /// The user whose allowances the candidate may use: its own, or a guest's host.

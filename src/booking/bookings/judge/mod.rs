@@ -12,8 +12,8 @@
 //! ```
 //!
 //! A `Case` is one candidate booking with the data that the rules read; `Case::judge` gives one rule's verdict on it. Deciding a
-//! command takes the first broken rule (`Case::decide`); a dry run lists them all ([`crate::bookings::dry_run`]). Rule 1 (the caller
-//! may act for the user, who may book) and the desk's existence are checked before there is a case.
+//! command takes the first broken rule (`Case::admit`); a dry run lists them all ([`crate::bookings::dry_run`]). Rule 1 (the caller
+//! may act for the user, who may book) and the desk's existence are checked before there is a case, in `admission.rs`.
 //!
 //! A change of a booking is excused from the rules that it breaks no further (`changes.rs`).
 //!
@@ -33,15 +33,16 @@ pub use changes::may_decline;
 pub(crate) use changes::only_shrinks;
 pub(crate) use running::{may_move, used_before};
 
-use super::booking::Booking;
+use super::{booking::Booking, origin::Policy};
 use crate::{
-    command::{Actor, GridRefusal, Placement},
+    View,
+    command::{GridRefusal, Placement},
     format,
-    ids::{BookingId, DeskId, SpaceId, UserId},
+    ids::{BookingId, SpaceId, UserId},
     instant::{DAY_MS, HOUR_MS, Instant, Interval, MINUTE_MS},
     keys::{self, desk_sheet::Taken},
     meetings::approval::Approval,
-    reply::{Kind, Refusal},
+    reply::Refusal,
     spaces::layout::{Desk, Rules, Space, ZoneRules},
     store::Store,
 };
@@ -141,6 +142,15 @@ impl Rule {
         Rule::Buffer,
         Rule::UserFree,
     ];
+    /// The same for a booking that has ended, at a desk that is out of service now.
+    pub(crate) const OF_PAST_IMPORTS: &'static [Rule] = &[
+        Rule::SpaceOpen,
+        Rule::Grid,
+        Rule::NotBlocked,
+        Rule::DeskFree,
+        Rule::Buffer,
+        Rule::UserFree,
+    ];
     /// The rules for joining a waitlist. At least one matching desk must pass them.
     pub(crate) const OF_WAITING: &'static [Rule] = &[
         Rule::SpaceOpen,
@@ -201,7 +211,9 @@ pub enum Verdict {
 pub(crate) struct Candidate<'a> {
     /// [`UserId::NOBODY`] for a guest, to whom the rules about the user do not apply.
     pub(crate) user: UserId,
-    pub(crate) desk: DeskId,
+    /// The host, if it is for a guest.
+    pub(crate) host: Option<UserId>,
+    pub(crate) policy: Policy,
     /// The interval, as the proposer placed it.
     pub(crate) placement: &'a Placement,
     /// The booking that moves. Its present place counts as free.
@@ -215,9 +227,15 @@ pub(crate) struct Moving<'a> {
     pub(crate) at_any_time: bool,
 }
 
-/// The place of a candidate that passed the rules.
-pub(crate) struct Place {
+/// A candidate that has passed the rules.
+#[derive(Clone)]
+pub(crate) struct Admitted {
+    /// The booking's user: its occupant, or the host of a guest.
+    pub(crate) user: UserId,
+    pub(crate) is_guest: bool,
+    pub(crate) policy: Policy,
     pub(crate) desk: Desk,
+    pub(crate) placement: Placement,
     /// How many slots the interval covers.
     pub(crate) slots: u16,
     /// The check-in window, if check-in is required.
@@ -226,6 +244,8 @@ pub(crate) struct Place {
     pub(crate) is_charged: bool,
     /// Whether staff must approve it.
     pub(crate) needs_approval: bool,
+    /// Keeps other modules from making one.
+    _judged: (),
 }
 
 /// The space and the rules of one zone. A caller that judges many desks reads them once.
@@ -263,10 +283,6 @@ pub(crate) struct Case<'a> {
     context: Borrowed<'a, ZoneContext>,
     /// The limits that apply to the desk.
     rules: Rules,
-    /// The caller, if known. Staff may book the running slot.
-    actor: Option<Actor>,
-    /// The host, if the candidate is a new booking for a guest.
-    host: Option<UserId>,
     /// The plan and team of the user or host, read on first use; `None` without either.
     membership: OnceCell<Option<Box<memberships::Membership>>>,
     /// Set when the allowances were judged, and one is charged.
@@ -341,56 +357,41 @@ pub(crate) fn may_give_up(
 }
 
 impl<'a> Case<'a> {
-    /// The case of a candidate.
-    ///
-    /// # Errors
-    /// Fails if the desk does not exist.
-    pub(crate) fn of(
-        store: &'a dyn Store,
-        now: Instant,
-        format: u32,
-        candidate: Candidate<'a>,
-    ) -> Result<Case<'a>, Refusal> {
-        let desk = keys::DESK
-            .get(store, candidate.desk)
-            .ok_or(Refusal::NotFound(Kind::Desk))?;
-        let context = ZoneContext::of_desk(store, &desk);
-        let rules = context.limits();
-        Ok(Case {
-            store,
-            now,
-            format,
-            candidate,
-            desk: Borrowed::Own(desk),
-            context: Borrowed::Own(context),
-            membership: OnceCell::new(),
-            is_charged: Cell::new(false),
-            rules,
-            actor: None,
-            host: None,
-        })
+    pub(super) fn of(view: View<'a>, candidate: Candidate<'a>, desk: Desk) -> Self {
+        let context = Borrowed::Own(ZoneContext::of_desk(view.store, &desk));
+        Self::new(view, candidate, Borrowed::Own(desk), context)
     }
 
-    /// The case for a desk that was read already, with its zone's context.
-    pub(crate) fn on(
-        store: &'a dyn Store,
-        now: Instant,
-        format: u32,
+    pub(super) fn at(
+        view: View<'a>,
         candidate: Candidate<'a>,
-        (desk, context): (&'a Desk, &'a ZoneContext),
-    ) -> Case<'a> {
+        desk: &'a Desk,
+        context: &'a ZoneContext,
+    ) -> Self {
+        Self::new(
+            view,
+            candidate,
+            Borrowed::Shared(desk),
+            Borrowed::Shared(context),
+        )
+    }
+
+    fn new(
+        View { store, now, format }: View<'a>,
+        candidate: Candidate<'a>,
+        desk: Borrowed<'a, Desk>,
+        context: Borrowed<'a, ZoneContext>,
+    ) -> Self {
         Case {
             store,
             now,
             format,
             candidate,
-            desk: Borrowed::Shared(desk),
-            context: Borrowed::Shared(context),
+            rules: context.limits(),
+            desk,
+            context,
             membership: OnceCell::new(),
             is_charged: Cell::new(false),
-            rules: context.limits(),
-            actor: None,
-            host: None,
         }
     }
 
@@ -398,28 +399,39 @@ impl<'a> Case<'a> {
         self.desk.space == space
     }
 
-    /// The place of the candidate.
+    /// Judges the candidate by the rules of its origin.
     ///
     /// # Errors
-    /// The first of `rules`, which are in order, that is broken.
-    pub(crate) fn decide(self, rules: &[Rule]) -> Result<Place, Refusal> {
-        match self.broken(rules) {
-            Some(refusal) => Err(refusal),
-            None => Ok(self.place()),
-        }
+    /// The first rule that is broken.
+    pub(crate) fn admit(&self) -> Result<Admitted, Refusal> {
+        self.admit_by(self.candidate.policy.rules)
     }
 
-    /// The place of a candidate that breaks no rule.
-    pub(crate) fn place(&self) -> Place {
-        Place {
+    /// As [`Self::admit`], by some rules only, for a trial whose result is not kept.
+    pub(crate) fn admit_by(&self, rules: &[Rule]) -> Result<Admitted, Refusal> {
+        if let Some(refusal) = self.broken(rules) {
+            return Err(refusal);
+        }
+        let Candidate {
+            user,
+            host,
+            policy,
+            placement,
+            ..
+        } = self.candidate;
+        Ok(Admitted {
+            user: host.unwrap_or(user),
+            is_guest: host.is_some(),
+            policy,
+            desk: self.desk.clone(),
+            placement: *placement,
+            // A booking that stays where it is passes, whatever the grid is by now.
+            slots: self.slots().unwrap_or_default(),
             check_in: self.check_in_window(),
             is_charged: self.is_charged.get(),
             needs_approval: self.needs_approval(),
-            desk: self.desk.clone(),
-            slots: self
-                .slots()
-                .expect("a placement that is not on the grid breaks a rule"),
-        }
+            _judged: (),
+        })
     }
 
     /// The refusal of the first broken rule among `rules`, which are in order.
@@ -501,7 +513,7 @@ impl<'a> Case<'a> {
     }
 
     /// Whether the booking that moves is to go where it is: that changes nothing and is always allowed.
-    pub(crate) fn stays_put(&self) -> bool {
+    fn stays_put(&self) -> bool {
         self.candidate.moving.is_some_and(|Moving { booking, .. }| {
             booking.desk == self.desk.id && booking.interval == self.interval()
         })

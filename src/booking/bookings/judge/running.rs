@@ -2,11 +2,10 @@
 
 use super::{Case, MIN_BOOKING_MS, may_change};
 use crate::{
-    authorization::authority,
-    bookings::booking::Booking,
-    command::Actor,
-    format::{self, Added},
-    instant::{Instant, Interval, MINUTE_MS},
+    View,
+    bookings::{booking::Booking, origin::When},
+    format,
+    instant::{Interval, MINUTE_MS},
     reply::Refusal,
 };
 
@@ -17,7 +16,10 @@ const MIN_LEFT_TO_CHECK_IN_MS: u64 = 5 * MINUTE_MS;
 ///
 /// # Errors
 /// It is cancelled, or it has started and is not running.
-pub(crate) fn may_move(booking: &Booking, now: Instant, format: u32) -> Result<(), Refusal> {
+pub(crate) fn may_move(
+    booking: &Booking,
+    View { now, format, .. }: View<'_>,
+) -> Result<(), Refusal> {
     if format::allows_running_bookings(format) && booking.is_running(now) {
         return Ok(());
     }
@@ -32,18 +34,6 @@ pub(crate) fn used_before(booking: &Booking, rest: Interval) -> Option<Interval>
 }
 
 impl<'a> Case<'a> {
-    /// The same case, asked by this caller.
-    pub(crate) fn asked_by(mut self, actor: Option<Actor>) -> Self {
-        self.actor = actor;
-        self
-    }
-
-    /// The same case for a waitlist entry, which ends when its interval starts.
-    pub(crate) fn ahead_only(mut self) -> Self {
-        self.rules.book_running_slot = Added(None);
-        self
-    }
-
     /// The booking that moves, if it is running.
     pub(super) fn running(&self) -> Option<&'a Booking> {
         let booking = self.candidate.moving?.booking;
@@ -81,7 +71,7 @@ impl<'a> Case<'a> {
             Some(booking) => {
                 booking.zone == self.desk.zone
                     || self.context.zone.own_running_slot() != Some(false)
-                    || self.is_by_staff()
+                    || self.always_has_running_slot()
             }
             None => self.may_book_running_slot(),
         };
@@ -91,7 +81,8 @@ impl<'a> Case<'a> {
     /// Whether the caller is allowed the running slot at this desk, as far as rule 4 goes.
     pub(crate) fn may_book_running_slot(&self) -> bool {
         format::allows_running_bookings(self.format)
-            && (self.rules.book_running_slot.0 == Some(true) || self.is_by_staff())
+            && (self.candidate.policy.running_slot)
+                .holds(self.rules.book_running_slot.0 == Some(true))
     }
 
     /// Staff give no notice for the running slot. Nor does a user who is here already, unless another zone asks for its own.
@@ -103,7 +94,7 @@ impl<'a> Case<'a> {
         };
         format::allows_running_bookings(self.format)
             && self.interval().starts() <= self.now
-            && (self.running().is_some_and(is_here) || self.is_by_staff())
+            && (self.running().is_some_and(is_here) || self.always_has_running_slot())
     }
 
     /// The check-in window of the candidate. If it has started, the time to check in counts from now.
@@ -113,7 +104,8 @@ impl<'a> Case<'a> {
             return Some(rule.window(interval));
         }
         let left = Interval::new(self.now, interval.ends()).ok()?;
-        (left.length_ms() >= MIN_LEFT_TO_CHECK_IN_MS).then(|| rule.window(left))
+        (left.length_ms() >= MIN_LEFT_TO_CHECK_IN_MS && !self.candidate.policy.is_history)
+            .then(|| rule.window(left))
     }
 
     /// A placement does not say where its slots end, so they are taken to be equally long. They are, unless the clocks change by
@@ -124,15 +116,13 @@ impl<'a> Case<'a> {
         self.now.ms_since(interval.starts()) < slot_ms
     }
 
-    /// Whether staff must approve the candidate. They need no approval themselves, and nor does giving time back.
+    /// Whether staff must approve the candidate. Giving time back needs no approval.
     pub(super) fn needs_approval(&self) -> bool {
-        self.rules.approval.0.is_some() && !self.only_shrinks() && !self.is_by_staff()
+        (self.candidate.policy.needs_approval)
+            .holds(self.rules.approval.0.is_some() && !self.only_shrinks())
     }
 
-    fn is_by_staff(&self) -> bool {
-        let authority = self
-            .actor
-            .and_then(|actor| authority(self.store, actor).ok());
-        authority.is_some_and(|authority| authority.manages(self.desk.space))
+    fn always_has_running_slot(&self) -> bool {
+        self.candidate.policy.running_slot == When::Always
     }
 }

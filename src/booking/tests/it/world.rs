@@ -42,6 +42,14 @@ pub(crate) struct World {
 }
 
 impl World {
+    pub(crate) fn view(&self) -> mesto_booking::View<'_> {
+        mesto_booking::View {
+            store: &self.store,
+            now: self.now,
+            format: self.format,
+        }
+    }
+
     /// Nothing is there yet; it is seven o'clock on day 1.
     pub(crate) fn new() -> World {
         World {

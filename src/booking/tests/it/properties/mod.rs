@@ -216,13 +216,7 @@ impl Pair {
         placement: &Placement,
         expected: Result<&Booking, &Refusal>,
     ) {
-        let findings = check(
-            &self.world.store,
-            self.world.now,
-            self.world.format,
-            question,
-            placement,
-        );
+        let findings = check(self.world.view(), question, placement);
         if let (Ok(findings), None) = (&findings, question.moving) {
             self.compare_with_anybody(question.desk, placement, findings);
         }
@@ -253,8 +247,7 @@ impl Pair {
             .filter(|it| it.verdict != Verdict::Satisfied)
             .collect();
         let desk = query::desk(store, desk).unwrap();
-        let offered =
-            DeskFilter::for_anybody(store, now, self.world.format).passes(&desk, placement);
+        let offered = DeskFilter::for_anybody(self.world.view()).passes(&desk, placement);
         assert!(broken.is_empty() || !offered, "{broken:?}");
         // One's own bookings may be nearer than a buffer.
         let space = query::space(store, desk.space).unwrap();
@@ -270,9 +263,8 @@ impl Pair {
 
     /// The desk filter passes exactly the desks that the command would get, whichever desks it saw before.
     fn compare_with_filter(&self, question: &Question, placement: &Placement, is_had: bool) {
-        let (store, now) = (&self.world.store, self.world.now);
-        let desk_filter =
-            DeskFilter::for_question(store, now, self.world.format, question, placement.interval);
+        let store = &self.world.store;
+        let desk_filter = DeskFilter::for_question(self.world.view(), question, placement.interval);
         let passes = desk_filter.is_ok_and(|mut desk_filter| {
             let desks = self.halls.keys().filter_map(|id| query::desk(store, *id));
             let mut passed = desks.filter(|desk| desk_filter.passes(desk, placement));

@@ -419,7 +419,7 @@ impl Story {
     /// Formats the result of a dry run: the rules that are broken or cannot be decided.
     pub(crate) fn check(&self, question: &Question, placement: &Placement) -> String {
         let world = &self.world;
-        let findings = match check(&world.store, world.now, world.format, question, placement) {
+        let findings = match check(world.view(), question, placement) {
             Ok(findings) => findings,
             Err(refusal) => return format!("refused {}", self.refusal(&refusal)),
         };

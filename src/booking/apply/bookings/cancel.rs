@@ -1,0 +1,95 @@
+//! Cancelling a booking.
+
+use crate::{
+    apply::{Entry, check_version},
+    authorization::{Authority, own_booking},
+    bookings::{
+        booking::Booking,
+        judge::{MAX_DAYS_TOUCHED, may_change, may_decline, may_give_up},
+        origin::Origin,
+    },
+    format::Added,
+    ids::{BookingId, UserId},
+    keys,
+    meetings::approval::Approval,
+    reply::{Outcome, Refusal},
+    text::Notice,
+};
+
+impl Entry<'_> {
+    pub(in crate::apply) fn cancel_booking(
+        &mut self,
+        id: BookingId,
+        expected_version: Option<u32>,
+        reason: Option<Notice>,
+    ) -> Result<Outcome, Refusal> {
+        let booking = own_booking(self.store, self.actor, id)?;
+        if booking.cancelled_at.is_some() {
+            return Ok(Outcome::Booking(booking));
+        }
+        check_version(expected_version, booking.version)?;
+        if !may_decline(self.view(), self.actor, &booking) {
+            self.may_cancel(self.authority()?, &booking)?;
+        }
+        Ok(Outcome::Booking(self.cancel_as(
+            booking,
+            Approval::Withdrawn,
+            reason,
+        )))
+    }
+
+    pub(in crate::apply) fn may_cancel(
+        &self,
+        authority: Authority,
+        booking: &Booking,
+    ) -> Result<(), Refusal> {
+        may_change(booking, self.now())?;
+        let origin = Origin::of_caller(
+            authority.manages(booking.space),
+            authority.covers(booking.user),
+        );
+        if origin.policy().has_member_limits {
+            may_give_up(self.store, booking, self.now())?;
+        }
+        Ok(())
+    }
+
+    /// Cancels a booking that isn't cancelled yet.
+    pub(in crate::apply) fn cancel(&mut self, booking: Booking) -> Booking {
+        self.cancel_as(booking, Approval::Withdrawn, None)
+    }
+
+    /// As [`Self::cancel`]. A pending booking ends with this approval.
+    pub(in crate::apply) fn cancel_as(
+        &mut self,
+        mut booking: Booking,
+        ending: Approval,
+        reason: Option<Notice>,
+    ) -> Booking {
+        if booking.is_pending() {
+            booking.approval = Added(Some(ending));
+        }
+        if reason.is_some() && self.keeps_info(&booking) {
+            let mut info = keys::booking_info::get(self.store, &booking);
+            (info.reason, booking.info) = (reason, Added(Some(())));
+            keys::booking_info::put(self.store, &booking, &info);
+        }
+        let hold = booking.hold.take();
+        booking.cancelled_at = Some(self.now());
+        self.commit(&mut booking);
+        if let Some(hold) = hold {
+            self.hold_is_over(hold);
+        }
+        booking
+    }
+
+    /// The bookings of a user that haven't started, in order of start, and then those of their guests; at most `limit`.
+    pub(in crate::apply) fn upcoming(&self, user: UserId, limit: usize) -> Vec<BookingId> {
+        let today = self.now().day();
+        let sheets = (limit + 1) * MAX_DAYS_TOUCHED;
+        let mut stays = keys::user_sheet::from_day(self.store, user, today, sheets);
+        stays.retain(|stay| stay.interval.starts() > self.now());
+        let own = stays.into_iter().map(|stay| stay.booking);
+        own.chain(self.upcoming_guests(user)).take(limit).collect()
+    }
+}

@@ -1,0 +1,225 @@
+//! Changing a booking: its place, its title, its answers and its attendees.
+
+use crate::{
+    apply::{Entry, check_version},
+    authorization::own_booking,
+    bookings::{
+        admission::Admission,
+        booking::Booking,
+        info::BookingInfo,
+        judge::{Admitted, check_coherent, only_shrinks},
+    },
+    command::{Actor, MoveTo, Placement},
+    format::{self, Added},
+    ids::{BookingId, DeskId},
+    instant::HOUR_MS,
+    keys,
+    ledger::EventKind,
+    meetings::{
+        approval::Approval,
+        attendee::{Person, check_people},
+        question::{Answer, check_answers},
+    },
+    query,
+    reply::{Outcome, Refusal},
+    text::Title,
+};
+
+/// How long after its check-in a booking may come to start, and keep that check-in.
+const SAME_VISIT_MS: u64 = 12 * HOUR_MS;
+
+/// A change of a booking. `None` leaves a part as it is.
+#[derive(Default)]
+pub(in crate::apply) struct Patch {
+    pub(in crate::apply) expected_version: Option<u32>,
+    pub(in crate::apply) to: Option<Destination>,
+    /// `Some(None)` removes the title.
+    pub(in crate::apply) title: Option<Option<Title>>,
+    pub(in crate::apply) details: Option<Details>,
+}
+
+/// See [`Command::MoveBooking`](crate::Command::MoveBooking).
+pub(in crate::apply) struct Destination {
+    pub(in crate::apply) desk: Option<DeskId>,
+    pub(in crate::apply) placement: Placement,
+    pub(in crate::apply) placed_from: Option<u32>,
+}
+
+/// Each list replaces the stored one.
+pub(in crate::apply) struct Details {
+    pub(in crate::apply) answers: Option<Vec<Answer>>,
+    pub(in crate::apply) attendees: Option<Vec<Person>>,
+}
+
+impl From<MoveTo> for Destination {
+    fn from(to: MoveTo) -> Self {
+        Destination {
+            desk: to.desk,
+            placement: to.placement,
+            placed_from: Some(to.placed_from),
+        }
+    }
+}
+
+impl Entry<'_> {
+    pub(in crate::apply) fn change_booking(
+        &mut self,
+        id: BookingId,
+        patch: Patch,
+    ) -> Result<Outcome, Refusal> {
+        let changed = match patch {
+            Patch {
+                expected_version,
+                to: Some(to),
+                title: None,
+                details: None,
+            } => self.move_booking(id, &to, expected_version),
+            patch => self.atomically(|entry| entry.edit_booking(id, patch)),
+        };
+        changed.map(Outcome::Booking)
+    }
+
+    fn edit_booking(&mut self, id: BookingId, patch: Patch) -> Result<Booking, Refusal> {
+        let old = own_booking(self.store, self.actor, id)?;
+        check_version(patch.expected_version, old.version)?;
+        let details_of = |entry: &Self, booking: &Booking| {
+            let answers = keys::booking_info::get(entry.store, booking).answers;
+            (answers, query::attendees(entry.store, booking))
+        };
+        let before = details_of(self, &old);
+        if let Some(Details { answers, attendees }) = &patch.details {
+            check_answers(answers.as_deref())?;
+            // Those who leave go first and those who join come last, so that a smaller room fits and nobody gets two emails.
+            if let Some(people) = attendees {
+                check_people(people)?;
+                self.remove_attendees_but(&old, people);
+            }
+        }
+        if old.cancelled_at.is_some() {
+            return Err(Refusal::BookingCancelled);
+        }
+        // Nothing would erase a text whose user is gone.
+        if !self.keeps_info(&old) {
+            return Err(Refusal::Forbidden);
+        }
+        let mut booking = match &patch.to {
+            Some(to) => self.move_booking(id, to, None)?,
+            None => old.clone(),
+        };
+        let (has_moved, info) = (
+            booking.version != old.version,
+            keys::booking_info::get(self.store, &booking),
+        );
+        booking.info = Added(Some(()));
+        if let Some(title) = patch.title.filter(|it| *it != info.title) {
+            keys::booking_info::put(self.store, &booking, &BookingInfo { title, ..info });
+            self.commit(&mut booking);
+            self.record(booking.space, EventKind::TitleChanged { booking: id });
+            if !has_moved {
+                self.email_title(&booking);
+            }
+        }
+        if let Some(Details { answers, attendees }) = patch.details {
+            if let Some(answers) = answers {
+                let mut info = keys::booking_info::get(self.store, &booking);
+                info.answers = Added(Some(answers).filter(|it| !it.is_empty()));
+                keys::booking_info::put(self.store, &booking, &info);
+            }
+            if let Some(people) = attendees {
+                self.add_attendees(&booking, people)?;
+            }
+            if before != details_of(self, &booking) {
+                self.commit(&mut booking);
+                self.record(booking.space, EventKind::DetailsChanged { booking: id });
+            }
+        }
+        Ok(self.stored_booking(id))
+    }
+
+    fn move_booking(
+        &mut self,
+        id: BookingId,
+        to: &Destination,
+        expected_version: Option<u32>,
+    ) -> Result<Booking, Refusal> {
+        check_coherent(&to.placement)?;
+        let old = own_booking(self.store, self.actor, id)?;
+        let (desk, interval) = (to.desk.unwrap_or(old.desk), to.placement.interval);
+        let admission = Admission::of_move(self.view(), self.actor, old.clone(), desk, interval)?;
+        check_version(expected_version, old.version)?;
+        if to.placed_from.is_some_and(|version| version != old.version) {
+            return Err(self.stale_schedule(old.space));
+        }
+        let admitted = admission.admit(desk, &to.placement)?;
+        if (old.desk, old.interval) == (desk, interval) {
+            return Ok(old);
+        }
+        let mut new = Booking {
+            space: admitted.desk.space,
+            hall: admitted.desk.hall,
+            desk,
+            interval,
+            checked_in_at: None,
+            hold: None,
+            ..admitted.place(old.clone())
+        };
+        let only_shrinks = only_shrinks(&old, desk, interval);
+        if format::judges_changes_on_what_they_add(self.stamp.format) {
+            // The desk may have another zone or kind by now, whose quotas a shorter booking was not asked about.
+            if only_shrinks {
+                (new.zone, new.kind) = (old.zone, old.kind);
+            } else {
+                self.accept_seat(&mut new);
+            }
+            self.keep_check_in(&old, &mut new);
+        }
+        if admitted.needs_approval && !old.is_pending() {
+            new.approval = Added(Some(Approval::PendingAgain));
+            (new.checked_in_at, new.check_in) = (None, admitted.check_in);
+        } else if !admitted.needs_approval && !only_shrinks && !self.authority()?.manages(old.space)
+        {
+            // It has left the desks that need approval.
+            new.approval = Added(None);
+        }
+        if old.is_running(self.now()) {
+            return Ok(self.change_running(&old, new));
+        }
+        if let Some(hold) = old.hold {
+            self.confirm_hold_implicitly(hold, id);
+        }
+        self.commit(&mut new);
+        Ok(new)
+    }
+
+    fn keep_check_in(&self, old: &Booking, new: &mut Booking) {
+        // Otherwise a long extension and a later start would carry a check-in to another day.
+        let soon = old.checked_in_at.map(|at| at.plus_ms(SAME_VISIT_MS));
+        let latest_start = soon.max(Some(old.interval.starts()));
+        let is_same_visit = new.interval.overlaps(old.interval)
+            && Some(new.interval.starts()) <= latest_start
+            || new.check_in.is_some_and(|it| it.contains(self.now()));
+        if old.checked_in_at.is_some() && new.space == old.space && is_same_visit {
+            (new.checked_in_at, new.check_in) = (old.checked_in_at, old.check_in);
+        }
+    }
+
+    pub(in crate::apply) fn accept_seat(&self, booking: &mut Booking) {
+        if booking.group.is_some() && self.actor == Actor::Member(booking.user) {
+            booking.accepted = Added(Some(()));
+        }
+    }
+}
+
+impl Admitted {
+    /// A booking with the fields that follow from this desk's zone and this placement.
+    pub(in crate::apply) fn place(&self, booking: Booking) -> Booking {
+        Booking {
+            slots: self.slots,
+            zone: self.desk.zone,
+            kind: self.desk.kind,
+            local: self.placement.local,
+            check_in: self.check_in,
+            ..booking
+        }
+    }
+}

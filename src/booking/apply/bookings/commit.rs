@@ -1,0 +1,239 @@
+//! Stores bookings. No other file does, so a booking's indexes, timers, statistics, charges, events and emails follow every change.
+
+use crate::{
+    apply::Entry,
+    bookings::booking::Booking,
+    format,
+    ids::UserId,
+    keys::{self, desk_sheet::Taken, user_sheet::Stay},
+    ledger::EventKind,
+    mail::Topic,
+    spaces::calendar::LocalStart,
+};
+
+/// What a change does to the place that a booking holds.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Transition {
+    Stays,
+    Moves,
+    IsCancelled,
+    IsReleased,
+    IsRestored,
+}
+
+impl Transition {
+    fn between(old: &Booking, new: &Booking) -> Self {
+        match (old.cancelled_at, new.cancelled_at) {
+            (None, Some(_)) => Self::IsCancelled,
+            (Some(_), None) => Self::IsRestored,
+            _ if old.released_at != new.released_at => Self::IsReleased,
+            _ if (old.desk, old.interval) != (new.desk, new.interval) => Self::Moves,
+            _ => Self::Stays,
+        }
+    }
+}
+
+impl Entry<'_> {
+    /// Stores a new booking. An imported one has no event of its own.
+    pub(in crate::apply) fn commit_new(&mut self, booking: &Booking, has_event: bool) {
+        keys::BOOKING.save_new(self.store, booking);
+        if !booking.is_anonymous() {
+            keys::BOOKING_OF_USER.insert_new(self.store, (booking.user, booking.id));
+        }
+        self.occupy(booking);
+        self.count(booking);
+        self.totals().bookings += 1;
+        if has_event {
+            self.record_booked(booking);
+        }
+    }
+
+    /// Stores the next version of a booking.
+    pub(in crate::apply) fn commit(&mut self, new: &mut Booking) {
+        let old = &self.stored_booking(new.id);
+        let transition = Transition::between(old, new);
+        match transition {
+            Transition::Stays => self.update_deadlines(old, new),
+            Transition::Moves => {
+                self.vacate(old);
+                self.occupy(new);
+            }
+            Transition::IsCancelled | Transition::IsReleased => self.vacate(old),
+            Transition::IsRestored => self.occupy(new),
+        }
+        if !old.is_pending() || old.space != new.space {
+            self.note_request(new);
+        }
+        self.recount(old, new);
+        self.mark_change_unsettled(old, new);
+        new.version += 1;
+        new.index = self.stamp.index;
+        keys::BOOKING.save(self.store, new);
+        self.reschedule_guest_erasure(new);
+        self.announce(transition, old, new);
+    }
+
+    /// Gives a booking a new version for a change of its texts. Its index stays, since that leads to the notice of a bulk cancel.
+    pub(in crate::apply) fn commit_version(&mut self, mut booking: Booking) {
+        booking.version += 1;
+        keys::BOOKING.save(self.store, &booking);
+    }
+
+    /// Separates a booking from its user.
+    pub(in crate::apply) fn commit_anonymous(&mut self, booking: &mut Booking) {
+        if booking.is_active() {
+            self.remove_from_user(booking);
+        }
+        self.freeze_charges(booking);
+        keys::BOOKING_OF_USER.remove(self.store, (booking.user, booking.id));
+        booking.user = UserId::NOBODY;
+        self.commit_version(booking.clone());
+    }
+
+    /// Counts a booking in another time zone. Nothing that clients see of it changes, so it keeps its version.
+    pub(in crate::apply) fn commit_local_start(&mut self, old: &Booking, local: LocalStart) {
+        let new = Booking {
+            local,
+            ..old.clone()
+        };
+        self.recount(old, &new);
+        keys::BOOKING.save(self.store, &new);
+        self.mark_new_dates(old, &new);
+    }
+
+    fn announce(&mut self, transition: Transition, old: &Booking, new: &Booking) {
+        let (booking, desk, interval) = (old.id, old.desk, old.interval);
+        let cancelled = EventKind::Cancelled {
+            booking,
+            desk,
+            interval,
+        };
+        let topic = match transition {
+            Transition::Stays => return,
+            Transition::Moves if old.space == new.space => {
+                let moved = EventKind::Moved {
+                    booking,
+                    from_desk: desk,
+                    from: interval,
+                    to_desk: new.desk,
+                    to: new.interval,
+                };
+                self.record(new.space, moved);
+                Topic::Changed
+            }
+            Transition::Moves => {
+                self.record(old.space, cancelled);
+                self.record_booked(new);
+                Topic::Changed
+            }
+            Transition::IsCancelled => {
+                self.totals().bookings -= 1;
+                self.totals().bookings_cancelled += 1;
+                self.record(old.space, cancelled);
+                Topic::Cancelled
+            }
+            Transition::IsReleased => {
+                self.record(
+                    old.space,
+                    EventKind::NoShow {
+                        booking,
+                        desk,
+                        interval,
+                    },
+                );
+                Topic::NoShow
+            }
+            Transition::IsRestored => {
+                self.totals().bookings += 1;
+                self.totals().bookings_cancelled -= 1;
+                self.record_booked(new);
+                Topic::Booked
+            }
+        };
+        if topic != Topic::NoShow || format::keeps_guests_informed(self.stamp.format) {
+            self.notify_invitees(new, topic);
+        }
+    }
+
+    fn record_booked(&mut self, new: &Booking) {
+        let (booking, desk, interval) = (new.id, new.desk, new.interval);
+        self.record(
+            new.space,
+            EventKind::Booked {
+                booking,
+                desk,
+                interval,
+            },
+        );
+    }
+
+    fn update_deadlines(&mut self, old: &Booking, new: &Booking) {
+        if (old.check_in, old.checked_in_at) != (new.check_in, new.checked_in_at) {
+            self.stop_awaiting_check_in(old);
+            self.await_check_in(new);
+        }
+        if old.is_pending() != new.is_pending() {
+            self.stop_awaiting_decision(old);
+            self.await_decision(new);
+        }
+    }
+
+    fn occupy(&mut self, booking: &Booking) {
+        keys::desk_sheet::insert(self.store, booking.space, booking.desk, taken(booking));
+        self.add_to_user(booking);
+        self.await_check_in(booking);
+        self.schedule_reminder(booking);
+        self.await_decision(booking);
+    }
+
+    fn vacate(&mut self, booking: &Booking) {
+        keys::desk_sheet::remove(self.store, booking.space, booking.desk, taken(booking));
+        self.remove_from_user(booking);
+        self.stop_awaiting_check_in(booking);
+        self.cancel_reminder(booking);
+        self.stop_awaiting_decision(booking);
+        let freed = (booking.space, booking.desk, booking.interval);
+        self.promotion.freed.push(freed);
+        let given_up = (booking.user, booking.space, booking.interval);
+        self.promotion.given_up.insert(given_up);
+    }
+
+    /// An anonymous booking is on nobody's sheets. It can still change after the cluster's time was set back.
+    fn add_to_user(&mut self, booking: &Booking) {
+        if booking.is_anonymous() {
+            return;
+        }
+        if booking.is_guest() {
+            keys::guest_of_host::put(self.store, booking);
+        } else {
+            keys::user_sheet::insert(self.store, booking.user, booking.kind(), stay(booking));
+        }
+    }
+
+    fn remove_from_user(&mut self, booking: &Booking) {
+        if booking.is_anonymous() {
+            return;
+        }
+        if booking.is_guest() {
+            keys::guest_of_host::delete(self.store, booking);
+        } else {
+            keys::user_sheet::remove(self.store, booking.user, booking.kind(), stay(booking));
+        }
+    }
+}
+
+fn taken(booking: &Booking) -> Taken {
+    Taken {
+        interval: booking.interval,
+        booking: booking.id,
+    }
+}
+
+fn stay(booking: &Booking) -> Stay {
+    Stay {
+        interval: booking.interval,
+        booking: booking.id,
+        space: booking.space,
+        zone: booking.zone,
+    }
+}

@@ -1,0 +1,132 @@
+//! Creating a booking.
+
+use crate::{
+    apply::Entry,
+    bookings::{
+        admission::{Admission, Seated},
+        booking::{Booking, Hold},
+        info::{BookingInfo, NewInfo},
+        judge::{Admitted, check_coherent, guests::check_capacity},
+    },
+    command::Placement,
+    format::Added,
+    ids::{BookingId, DeskId, GroupId, SeriesId, UserId},
+    keys,
+    mail::Topic,
+    meetings::{approval::Approval, attendee::check_people, question::check_answers},
+    memberships::settlement::Cause,
+    reply::{Outcome, Refusal},
+    secret::TokenHash,
+};
+
+/// What a new booking has beside its user and its place.
+#[derive(Clone, Default)]
+pub(in crate::apply) struct Draft {
+    pub(in crate::apply) group: Option<GroupId>,
+    pub(in crate::apply) series: Option<SeriesId>,
+    pub(in crate::apply) hold: Option<Hold>,
+    pub(in crate::apply) info: Option<NewInfo>,
+    pub(in crate::apply) request_token: Option<TokenHash>,
+}
+
+impl Draft {
+    pub(in crate::apply) fn with(info: Option<NewInfo>) -> Self {
+        Draft {
+            info,
+            ..Draft::default()
+        }
+    }
+}
+
+impl Entry<'_> {
+    pub(in crate::apply) fn create_booking(
+        &mut self,
+        for_user: Option<UserId>,
+        desk: DeskId,
+        placement: &Placement,
+        info: Option<NewInfo>,
+    ) -> Result<Outcome, Refusal> {
+        check_coherent(placement)?;
+        let seated = Seated::of(for_user, info.as_ref().is_some_and(|it| it.guest.is_some()));
+        let admitted =
+            Admission::of_new(self.view(), self.actor, seated, desk)?.admit(desk, placement)?;
+        if let Some(info) = &info {
+            let attendees = info.attendees.0.as_deref().unwrap_or_default();
+            check_answers(info.answers.0.as_deref())?;
+            check_people(attendees)?;
+            check_capacity(self.store, desk, attendees.len())?;
+        }
+        Ok(Outcome::Booking(self.create(&admitted, Draft::with(info))))
+    }
+
+    /// Makes a booking, and charges it.
+    pub(in crate::apply) fn create(&mut self, admitted: &Admitted, draft: Draft) -> Booking {
+        let Admitted {
+            desk,
+            placement,
+            policy,
+            ..
+        } = admitted;
+        let booking = Booking {
+            id: BookingId::assigned(self.stamp.index, self.ordinal()),
+            user: admitted.user,
+            space: desk.space,
+            hall: desk.hall,
+            desk: desk.id,
+            interval: placement.interval,
+            slots: admitted.slots,
+            created_at: self.now(),
+            cancelled_at: None,
+            version: 1,
+            index: self.stamp.index,
+            zone: desk.zone,
+            kind: desk.kind,
+            local: placement.local,
+            group: draft.group,
+            series: draft.series,
+            checked_in_at: None,
+            released_at: None,
+            check_in: admitted.check_in,
+            hold: draft.hold,
+            guest: Added(admitted.is_guest.then_some(())),
+            info: Added(draft.info.is_some().then_some(())),
+            accepted: Added(None),
+            approval: Added(admitted.needs_approval.then_some(Approval::Pending)),
+        };
+        self.commit_new(&booking, !policy.is_history);
+        self.note_request(&booking);
+        if policy.is_history {
+            self.mark_unsettled(&booking, Cause::Other);
+        } else if admitted.is_charged {
+            self.mark_unsettled(&booking, Cause::Booked(self.stamp.index));
+            self.charge_marked();
+        }
+        let Some(NewInfo {
+            title,
+            guest,
+            answers,
+            attendees,
+        }) = draft.info
+        else {
+            return booking;
+        };
+        let info = BookingInfo {
+            title,
+            guest: guest.map(|guest| self.admit_guest(&booking, guest, policy.emails_guest)),
+            reason: None,
+            answers,
+            request_token: Added(draft.request_token),
+        };
+        keys::booking_info::put(self.store, &booking, &info);
+        if let Some(token) = draft.request_token {
+            keys::BOOKING_BY_REQUEST.put(self.store, token, &booking.id);
+        }
+        self.notify_invitees(&booking, Topic::Booked);
+        self.invite(&booking, attendees.0.unwrap_or_default());
+        // A guest who is given a desk from now on has walked in.
+        if admitted.is_guest && booking.interval.starts() <= self.now() && !policy.is_history {
+            return self.mark_checked_in(booking);
+        }
+        booking
+    }
+}

@@ -1,0 +1,89 @@
+//! Where a booking or a change comes from, and what each origin is excused from.
+
+use super::judge::Rule;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// A member, for themselves or their guest.
+    Member,
+    /// A team's manager or a group's organiser, for a colleague.
+    Manager,
+    /// An administrator, the operator, or the front desk of the desk's space.
+    Staff,
+    /// A waitlist entry that gets a desk.
+    Waitlist {
+        by_staff: bool,
+    },
+    Import,
+    /// An imported booking that has ended, at a desk that is out of service now.
+    PastImport,
+    /// A room's display. Its device has narrower limits of its own.
+    Display,
+    /// A request from somebody without an account.
+    Public,
+}
+
+/// When something applies to an origin.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum When {
+    Never,
+    /// As the space's rules and the daily limits say.
+    ByRules,
+    Always,
+}
+
+impl When {
+    pub(crate) fn holds(self, by_rules: bool) -> bool {
+        self == Self::Always || self == Self::ByRules && by_rules
+    }
+}
+
+/// How an origin is treated.
+#[derive(Clone, Copy, Debug)]
+pub struct Policy {
+    pub(crate) rules: &'static [Rule],
+    /// Whether it may book the slot that has begun.
+    pub(crate) running_slot: When,
+    pub(crate) needs_approval: When,
+    /// Whether a booking's guest is emailed.
+    pub(crate) emails_guest: When,
+    /// Whether the cancellation deadline and the rules for hosts bind it.
+    pub(crate) has_member_limits: bool,
+    /// Whether required questions must be answered. Those who book for others may not know the answers.
+    pub must_answer: bool,
+    /// Whether it brings in bookings that were made elsewhere. They cause no event and no email, spend no pass, and need no check-in
+    /// once they have begun.
+    pub(crate) is_history: bool,
+}
+
+impl Origin {
+    /// The origin of a signed-in caller's request.
+    #[must_use]
+    pub const fn of_caller(manages_space: bool, is_for_oneself: bool) -> Self {
+        match (manages_space, is_for_oneself) {
+            (true, _) => Self::Staff,
+            (false, true) => Self::Member,
+            (false, false) => Self::Manager,
+        }
+    }
+
+    #[must_use]
+    #[rustfmt::skip]
+    pub const fn policy(self) -> Policy {
+        use When::{Always, ByRules, Never};
+        let (all, imports, past) = (Rule::ALL, Rule::OF_IMPORTS, Rule::OF_PAST_IMPORTS);
+        let (rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer, is_history) = match self {
+            //                                     rules    running  approval emails   limits answers history
+            Self::Member                       => (all,     ByRules, ByRules, ByRules, true,  true,   false),
+            Self::Manager                      => (all,     ByRules, ByRules, ByRules, true,  false,  false),
+            Self::Staff                        => (all,     Always,  Never,   ByRules, false, false,  false),
+            Self::Waitlist { by_staff: false } => (all,     Never,   ByRules, Never,   true,  false,  false),
+            Self::Waitlist { by_staff: true }  => (all,     Never,   Never,   Never,   true,  false,  false),
+            Self::Import                       => (imports, Always,  Never,   Never,   false, false,  true),
+            Self::PastImport                   => (past,    Always,  Never,   Never,   false, false,  true),
+            Self::Display                      => (all,     Always,  Never,   Never,   false, false,  false),
+            Self::Public                       => (all,     Never,   Always,  Always,  false, true,   false),
+        };
+        Policy { rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer, is_history }
+    }
+}
