@@ -107,7 +107,7 @@ pub struct Service {
     passwords: Passwords,
     failures_by_account: RateLimiter,
     failures_by_account_anywhere: RateLimiter,
-    emails_unverified: RateLimiter,
+    mail_throttle: mail::Throttle,
     password_quota: ConcurrencyQuota<String>,
     failures_by_address: RateLimiter,
     emails_by_account: RateLimiter,
@@ -177,11 +177,7 @@ impl Service {
                 window_ms,
                 RATE_LIMITER_ENTRIES,
             ),
-            emails_unverified: RateLimiter::new(
-                limits.emails_unverified,
-                window_ms,
-                RATE_LIMITER_ENTRIES,
-            ),
+            mail_throttle: mail::Throttle::new(&limits, RATE_LIMITER_ENTRIES),
             password_quota: ConcurrencyQuota::new(PASSWORDS_OF_ONE_ACCOUNT),
             failures_by_address: RateLimiter::new(
                 limits.failed_sign_ins_per_address,

@@ -81,6 +81,22 @@ const RULES: &[Rule] = &[
         &[],
     ),
     (&["src/booking", "raft/src"], &["HashMap", "HashSet"], &[]),
+    // A booking's texts leave the domain only through `booking_details`.
+    (
+        &["src/service", "src/api", "src/pages"],
+        &["query::attendee", "query::attendees"],
+        &[],
+    ),
+    // One file stores bookings.
+    (
+        &["src/booking"],
+        &[
+            "keys::BOOKING.save",
+            "keys::BOOKING.save_new",
+            "keys::BOOKING.put",
+        ],
+        &["src/booking/apply/bookings/commit.rs"],
+    ),
     // Only a replica applies commands.
     (
         &["src/service", "src/api", "src/pages"],

@@ -6,7 +6,7 @@ use axum::extract::State;
 use mesto_booking::{bookings::booking::BookingStatus, ids::BookingId};
 use mesto_service::{
     Indexed,
-    bookings::booking::{Listing, ShownBooking},
+    bookings::{booking::Listing, shown::ShownBooking},
 };
 
 use super::wire::{

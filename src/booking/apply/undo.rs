@@ -85,7 +85,7 @@ impl Entry<'_> {
         let mut booking = Booking {
             cancelled_at: None,
             approval: Added(self.restored_approval(&old, admitted.needs_approval)?),
-            ..admitted.place(old)
+            ..admitted.place(&old)
         };
         booking.checked_in_at = booking.checked_in_at.filter(|_| !booking.is_pending());
         self.accept_seat(&mut booking);

@@ -57,12 +57,18 @@ impl Desk {
         Some(self.assignment.0.as_ref()?.owner)
     }
 
-    /// Whether the desk is reserved for anyone other than `user` during any part of an interval.
+    /// When its owner lets others book it.
     #[must_use]
-    pub fn is_reserved(&self, user: Option<UserId>, interval: Interval) -> bool {
-        self.assignment.0.as_ref().is_some_and(|assignment| {
-            let mut releases = assignment.releases.iter();
-            Some(assignment.owner) != user && !releases.any(|release| release.covers(interval))
-        })
+    pub fn releases(&self) -> &[Interval] {
+        self.assignment.0.as_ref().map_or(&[], |it| &it.releases)
+    }
+
+    /// Whether the desk is reserved for anyone other than `user` during any part of an interval. Time that has passed by `now` is
+    /// nobody's to keep.
+    #[must_use]
+    pub fn is_reserved_from(&self, now: Instant, user: Option<UserId>, interval: Interval) -> bool {
+        let is_kept = |ahead| !self.releases().iter().any(|it| it.covers(ahead));
+        self.owner().is_some_and(|owner| Some(owner) != user)
+            && Interval::new(interval.starts().max(now), interval.ends()).is_ok_and(is_kept)
     }
 }

@@ -1,42 +1,19 @@
 //! Queries of bookings, groups and series.
 
-use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, Stay, desk};
-use crate::meetings::{
-    attendee::{Attendance, Attendee},
-    question::Answer,
-};
+use super::{MAX_EXAMINED, MAX_PAGE_ITEMS, Page, Stay};
 use crate::{
     bookings::{
         booking::{Booking, BookingStatus},
         group_and_series::{Group, Series},
-        info::{BookingInfo, MAX_OPEN_GUESTS, StoredGuest},
+        info::MAX_OPEN_GUESTS,
     },
     ids::{BookingId, GroupId, SeriesId, UserId},
     instant::{Instant, Interval},
     keys,
     spaces::layout::{DeskKind, MAX_DAYS_AHEAD},
     store::Store,
-    text::{Label, Notice, TimeZoneName, Title},
 };
 use std::collections::BTreeSet;
-
-/// A booking with the data needed to show it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BookingDetails {
-    pub booking: Booking,
-    /// The desk's current label.
-    pub desk_label: Label,
-    /// The space's time zone today.
-    pub time_zone: TimeZoneName,
-    /// The reason for its cancellation, or the notice of the bulk cancel that cancelled it.
-    pub notice: Option<Notice>,
-    pub title: Option<Title>,
-    /// `None` also where the guest's data has been erased.
-    pub guest: Option<StoredGuest>,
-    pub answers: Vec<Answer>,
-    /// Those who are invited or have declined.
-    pub attendees: Vec<Attendee>,
-}
 
 /// Returns a user's stays within a span of time, in order of start. Stays of different kinds may overlap.
 #[must_use]
@@ -61,12 +38,6 @@ pub fn booking(store: &dyn Store, id: BookingId) -> Option<Booking> {
     keys::BOOKING.get(store, id)
 }
 
-/// A booking's title, guest and reason for cancelling.
-#[must_use]
-pub fn booking_info(store: &dyn Store, booking: &Booking) -> BookingInfo {
-    keys::booking_info::get(store, booking)
-}
-
 /// A group with its bookings, in the order of its seats.
 #[must_use]
 pub fn group(store: &dyn Store, id: GroupId) -> Option<(Group, Vec<Booking>)> {
@@ -85,39 +56,6 @@ pub fn series(store: &dyn Store, id: SeriesId) -> Option<(Series, Vec<Booking>)>
 fn parts(store: &dyn Store, ids: impl Iterator<Item = BookingId>) -> Vec<Booking> {
     let read = |id| booking(store, id).expect("a group and a series have bookings that exist");
     ids.map(read).collect()
-}
-
-/// A booking with its desk's label and its space's time zone.
-///
-/// # Panics
-/// The booking's desk or space isn't there, which nothing ever removes.
-#[must_use]
-pub fn booking_details(store: &dyn Store, booking: Booking) -> BookingDetails {
-    known_booking_details(store, booking).expect("a booked desk and its space are never deleted")
-}
-
-/// As [`booking_details`], of a booking that may be newer than the state: `None` if the state lacks its desk.
-#[must_use]
-pub fn known_booking_details(store: &dyn Store, booking: Booking) -> Option<BookingDetails> {
-    let desk = desk(store, booking.desk)?;
-    let space = keys::space::get_shared(store, booking.space)?;
-    let info = booking_info(store, &booking);
-    let of_bulk_cancel = || {
-        booking.cancelled_at?;
-        keys::notice::get(store, booking.index, booking.id)
-    };
-    let mut attendees = super::attendees(store, &booking);
-    attendees.retain(|it| it.state != Attendance::Removed);
-    Some(BookingDetails {
-        answers: info.answers.0.unwrap_or_default(),
-        attendees,
-        notice: info.reason.or_else(of_bulk_cancel),
-        title: info.title,
-        guest: info.guest,
-        booking,
-        desk_label: desk.label,
-        time_zone: space.details.time_zone.clone(),
-    })
 }
 
 /// A user's bookings, newest first; `before` is the last one looked at for the page before.

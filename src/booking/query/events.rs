@@ -1,7 +1,7 @@
 //! Ledger queries: the event stream of a space, and the events behind emails and webhook messages.
 
 use crate::{
-    ids::{EmailId, MessageId, SpaceId, WaitId},
+    ids::{EmailId, MessageId, SpaceId, WaitId, index_of},
     keys,
     ledger::{Event, EventKind, Head, Record},
     store::Store,
@@ -70,8 +70,18 @@ pub fn head(store: &dyn Store) -> Head {
     keys::HEAD.get_or_default(store)
 }
 
-/// The maximum number of records in a log entry in which a user joins a waitlist.
-const MAX_BESIDE_JOINING: usize = 2_048;
+/// The events of one log entry, in order. They are read as far as they are taken.
+pub fn events_of_entry(store: &dyn Store, index: u64) -> impl Iterator<Item = Event> {
+    /// Most entries have one record or two.
+    const PAGE_RECORDS: usize = 8;
+    let page = move |ordinal| keys::ledger::from(store, (index, ordinal), PAGE_RECORDS);
+    let pages = std::iter::successors(Some(page(0)), move |records| {
+        let last = &records.last()?.event;
+        (last.index == index).then(|| page(last.ordinal + 1))
+    });
+    let events = pages.flatten().map(|record| record.event);
+    events.take_while(move |event| event.index == index)
+}
 
 /// The event that caused an email.
 #[must_use]
@@ -88,14 +98,8 @@ pub fn event_of_message(store: &dyn Store, message: MessageId) -> Option<Event> 
 /// Returns the event that created a waitlist entry, even if the entry has ended.
 #[must_use]
 pub fn event_of_wait(store: &dyn Store, wait: WaitId) -> Option<Event> {
-    // A log entry adds one user to a waitlist, so it has few other records.
-    let (index, _) = MessageId::from_number(wait.number()).origin();
-    let records = keys::ledger::from(store, (index, 0), MAX_BESIDE_JOINING);
-    let mut events = records.into_iter().map(|record| record.event);
-    events.find(|event| {
-        event.index == index
-            && matches!(event.kind, EventKind::WaitJoined { wait: it, .. } if it == wait)
-    })
+    let mut events = events_of_entry(store, index_of(wait.number()));
+    events.find(|event| matches!(event.kind, EventKind::WaitJoined { wait: it, .. } if it == wait))
 }
 
 fn event_at(store: &dyn Store, at: (u64, u16)) -> Option<Event> {

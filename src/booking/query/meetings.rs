@@ -46,11 +46,17 @@ pub fn attendees(store: &dyn Store, booking: &Booking) -> Vec<Attendee> {
 }
 
 /// The attendees who have neither declined nor been removed.
-#[must_use]
-pub fn invited(store: &dyn Store, booking: &Booking) -> Vec<Attendee> {
+pub(crate) fn invited(store: &dyn Store, booking: &Booking) -> Vec<Attendee> {
     let mut all = attendees(store, booking);
     all.retain(Attendee::is_invited);
     all
+}
+
+#[must_use]
+pub fn is_invited(store: &dyn Store, booking: &Booking, user: UserId) -> bool {
+    invited(store, booking)
+        .iter()
+        .any(|it| it.user == Some(user))
 }
 
 #[must_use]
@@ -70,16 +76,10 @@ pub fn attended_by(
     let mut ids = keys::BOOKING_OF_ATTENDEE.newest_of(store, user, before, limit + 1);
     let next = ids.get(limit).and(ids.get(limit - 1)).copied();
     ids.truncate(limit);
-    let is_invited = |it: &Booking| {
-        it.user != user
-            && attendees(store, it)
-                .iter()
-                .any(|it| it.user == Some(user) && it.is_invited())
-    };
     let items = ids
         .into_iter()
         .filter_map(|id| super::booking(store, id))
-        .filter(is_invited)
+        .filter(|it| it.user != user && is_invited(store, it, user))
         .collect();
     Page { items, next }
 }
@@ -179,14 +179,6 @@ pub fn check_request(
     address: Option<&Email>,
 ) -> Result<(), Refusal> {
     admit_request(view, desk, placement, address).map(drop)
-}
-
-/// Whether a block overlaps an interval at a desk.
-#[must_use]
-pub fn is_blocked(store: &dyn Store, desk: &Desk, interval: Interval) -> bool {
-    keys::block_sheet::get(store, desk.space, desk.id)
-        .iter()
-        .any(|it| it.interval.overlaps(interval))
 }
 
 #[must_use]

@@ -6,6 +6,7 @@
 mod accounts;
 mod audit;
 mod bookings;
+mod details;
 mod events;
 mod feeds;
 mod listing;
@@ -28,13 +29,11 @@ pub use accounts::{
     user_by_email, users,
 };
 pub use audit::{AuditFilter, MAX_WALKED, Place, audit, last_record_upto, walk};
-pub use bookings::{
-    BookingDetails, booking, booking_details, booking_info, bookings_of_user, group,
-    known_booking_details, series, stays,
-};
+pub use bookings::{booking, bookings_of_user, group, series, stays};
+pub use details::{BookingDetails, Reader, booking_details};
 pub use events::{
-    Changes, changes_of, event_of_email, event_of_message, event_of_wait, head, ledger,
-    ledger_before,
+    Changes, changes_of, event_of_email, event_of_message, event_of_wait, events_of_entry, head,
+    ledger, ledger_before,
 };
 pub use feeds::{blocks_of_desk, bookings_within, changed_at, feed, feed_by_token};
 pub use listing::{
@@ -42,9 +41,10 @@ pub use listing::{
     users_filtered,
 };
 pub use mail::{failed_email, failed_emails, mail_outbox, preferences};
+pub(crate) use meetings::invited;
 pub use meetings::{
     EntryRights, MAX_ATTENDED, attended_by, attendee, attendees, booking_of_request,
-    check_extension, check_request, device, device_by_token, devices, entry, invited, is_blocked,
+    check_extension, check_request, device, device_by_token, devices, entry, is_invited,
     is_kept_for_teams, is_open_to_requests, visitor, visitors_of, visitors_within,
 };
 pub use memberships::{
@@ -56,9 +56,9 @@ pub use people::{Presence, people};
 pub use public::PublicStore;
 pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
-    desk_code, desk_occupied, desks_of_hall, desks_of_space, free_desks_changed_at, hall, halls,
-    layouts_changed_at, names_digest, number_of_desks, occupied, occupied_among, space,
-    space_at_desk, space_by_id_or_slug, space_id, spaces, spaces_in_use, zone_rules,
+    desk_blocked, desk_code, desk_occupied, desks_of_hall, desks_of_space, free_desks_changed_at,
+    hall, halls, layouts_changed_at, names_digest, number_of_desks, occupied, occupied_among,
+    space, space_at_desk, space_by_id_or_slug, space_id, spaces, spaces_in_use, zone_rules,
     zone_rules_of_space,
 };
 pub(crate) use sso::vouched_address;

@@ -316,6 +316,12 @@ pub fn alternatives<'a>(
     near.into_iter().filter(is_free)
 }
 
+/// When a desk is blocked, in order of start; some blocks that have ended may be among them.
+#[must_use]
+pub fn desk_blocked(store: &dyn Store, desk: &Desk) -> Vec<Blocked> {
+    keys::block_sheet::get(store, desk.space, desk.id)
+}
+
 fn distance_squared(a: &Desk, b: &Desk) -> u64 {
     let dx = u64::from(a.at.x.abs_diff(b.at.x));
     let dy = u64::from(a.at.y.abs_diff(b.at.y));

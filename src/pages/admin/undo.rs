@@ -3,7 +3,7 @@
 use axum::extract::Path;
 use mesto_service::{
     Failure,
-    bookings::{booking::ShownBooking, booking_list::Listed},
+    bookings::{booking_list::Listed, shown::ShownBooking},
 };
 
 use super::{bookings::occupant_name, context::StaffContext};

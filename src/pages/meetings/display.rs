@@ -10,7 +10,7 @@ use mesto_api::{extract::ClientAddress, problem::Problem};
 use mesto_booking::meetings::device::Device;
 use mesto_service::{
     Failure,
-    meetings::display::{Action, Meeting, RoomNow, Screen},
+    meetings::display::{Action, Meeting, RoomNow, RoomState, Screen},
 };
 
 use crate::{
@@ -115,14 +115,11 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
         .first()
         .filter(|it| it.interval.contains(screen.now));
     let later = &room.meetings[usize::from(running.is_some())..];
-    let (class, state) = match (running, later.first()) {
-        (Some(meeting), _) => ("taken", with_time("display-taken", meeting.interval.ends())),
-        _ if !room.is_in_use => ("shut", locale.t("display-closed")),
-        (None, Some(next)) => (
-            "free",
-            with_time("display-free-until", next.interval.starts()),
-        ),
-        (None, None) => ("free", locale.t("display-free")),
+    let (class, state) = match room.state {
+        RoomState::Taken { until } => ("taken", with_time("display-taken", until)),
+        RoomState::Unavailable => ("shut", locale.t("display-closed")),
+        RoomState::Free { until: Some(at) } => ("free", with_time("display-free-until", at)),
+        RoomState::Free { until: None } => ("free", locale.t("display-free")),
     };
     let about = |it: &Meeting| {
         html! {

@@ -12,7 +12,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Consistency, Failure,
-    bookings::booking::ShownBooking,
+    bookings::shown::ShownBooking,
     memberships::my_team::{MyTeam, TeamMember},
     text,
 };

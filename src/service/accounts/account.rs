@@ -3,10 +3,7 @@
 //! Passwords are hashed before anything is proposed. With an `Idempotency-Key` a retried registration gets the account that the
 //! first attempt made.
 
-use crate::meetings::{
-    attendees::invitation,
-    visitors::{self, ShownVisitor},
-};
+use crate::meetings::visitors::{self, ShownVisitor};
 use mesto_booking::{
     memberships::{pass::Pass, team::TeamInvitation},
     text::Name,
@@ -35,7 +32,10 @@ use mesto_booking::{
 use super::{passwords::Password, sessions::open_sessions, tokens::SecretToken};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
-    bookings::booking::{Listing, ShownBooking, page},
+    bookings::{
+        booking::{Listing, page},
+        shown::ShownBooking,
+    },
     entropy::random,
     failure::unexpected,
     limits::{EXPORT_BOOKINGS_MAX, PAGE_ITEMS_MAX},
@@ -453,7 +453,7 @@ fn identity(view: &ReadView<'_>, user: User) -> Export {
             .items
             .into_iter()
             .filter(|_| !view.caller.is_some_and(|it| it.is_stranger))
-            .map(|it| invitation(view, it).shown)
+            .map(|it| view.show(&it, Actor::Member(user.id)))
             .collect(),
         visitors: query::visitors_of(view.store, user.id)
             .into_iter()

@@ -24,7 +24,7 @@ impl Service {
         email: &Email,
     ) -> Result<u64, Failure> {
         self.require_fresh_sign_in(caller).await?;
-        self.count_email(&format!("verification {}", caller.user), None)?;
+        self.count_verification_email(caller, email, EmailKind::EmailChange)?;
         let request = write.secret_request(self, caller.actor());
         let issued = self.propose_with_secret(request, LABEL, |drawn| {
             let command = AccessCommand::RequestEmailChange {

@@ -20,7 +20,7 @@ use super::{passwords::Password, sessions::Secret, tokens::SecretToken};
 use crate::{
     Caller, Consistency, Context, Failure, Proposed, Service, Write,
     failure::unexpected,
-    mail::{EmailKind, TokenEmail},
+    mail::{EmailKind, TokenEmail, language_of},
     rate_limiter::too_many,
     secrets::{SecretRequest, WithSecret},
     write::IdempotencyKey,
@@ -43,7 +43,7 @@ impl Service {
         email: &Email,
     ) -> Result<u64, Failure> {
         self.require_passwords().await?;
-        self.count_email(&format!("account {email}"), Some(address))?;
+        self.count_email(&[format!("reset {}", email.mailbox())], Some(address))?;
         let dedup = key.map_or_else(
             || self.node_key(),
             |key| DedupKey::for_anonymous(email.as_str(), key.as_str()),
@@ -119,7 +119,7 @@ impl Service {
     ) -> Result<u64, Failure> {
         let me = self.me(caller, Consistency::Linearizable).await?.value;
         let email = me.email.ok_or(Failure::Unauthenticated)?;
-        self.count_email(&format!("verification {}", caller.user), None)?;
+        self.count_verification_email(caller, &email, EmailKind::EmailVerification)?;
         let actor = caller.actor();
         let issued = self.propose_with_secret(write.secret_request(self, actor), LABEL, |drawn| {
             let command = AccessCommand::RequestEmailVerification {
@@ -198,12 +198,19 @@ impl Service {
         Ok(read.await?.value)
     }
 
-    /// Counts an email against the rate limits before it is requested, whether or not the address has an account.
-    pub(super) fn count_email(
+    /// Counts an email against the limits of the account that asks for it, and of the mailbox that gets it.
+    pub(super) fn count_verification_email(
         &self,
-        account: &str,
-        address: Option<IpAddr>,
+        caller: &Caller,
+        to: &Email,
+        kind: EmailKind,
     ) -> Result<(), Failure> {
+        let account = format!("verification {}", caller.user);
+        self.count_email(&[account, format!("{kind:?} {}", to.mailbox())], None)
+    }
+
+    /// Counts an email against the rate limits before it is requested, whether or not the address has an account.
+    fn count_email(&self, keys: &[String], address: Option<IpAddr>) -> Result<(), Failure> {
         if self.mail_queue.is_off() {
             return Err(Failure::MailOff);
         }
@@ -211,16 +218,20 @@ impl Service {
             return Err(Failure::Busy);
         }
         let (now_ms, address) = (self.now_ms(), address.map(|address| address.to_string()));
-        self.emails_by_account
-            .check(account, now_ms)
-            .map_err(too_many)?;
+        for key in keys {
+            self.emails_by_account
+                .check(key, now_ms)
+                .map_err(too_many)?;
+        }
         if let Some(address) = &address {
             self.emails_by_address
                 .check(address, now_ms)
                 .map_err(too_many)?;
             self.emails_by_address.failed(address, now_ms);
         }
-        self.emails_by_account.failed(account, now_ms);
+        for key in keys {
+            self.emails_by_account.failed(key, now_ms);
+        }
         Ok(())
     }
 
@@ -270,10 +281,7 @@ impl Service {
         purpose: EmailKind,
         (message_id, token): (String, String),
     ) {
-        let language = self.read_local(|view| {
-            let own = user.and_then(|user| query::preferences(view.store, user).language);
-            own.unwrap_or_else(|| query::settings(view.store).language)
-        });
+        let language = self.read_local(|view| language_of(view, user));
         let email = TokenEmail {
             to: to.clone(),
             name: None,

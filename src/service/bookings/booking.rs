@@ -10,7 +10,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Command, Instant, Interval, Placement, Refusal,
+    Actor, Command, Instant, Interval, Placement, Refusal,
     accounts::account::Role,
     bookings::{
         booking::{Booking, BookingStatus},
@@ -21,7 +21,7 @@ use mesto_booking::{
     format::{Added, Since},
     ids::{BookingId, DeskId, UserId},
     meetings::{DetailsChange, MeetingCommand, attendee::Person},
-    query::{self, BookingDetails},
+    query,
     spaces::layout::Space,
     text::{Notice, Title},
 };
@@ -29,12 +29,13 @@ use mesto_booking::{
 use super::{
     placement::{for_move, place_on, space_at},
     running::{Running, moved_span},
+    shown::ShownBooking,
 };
 use crate::{
-    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Refused, Service, Write,
+    Caller, Consistency, Failure, Indexed, ReadView, Refused, Service, Write,
     failure::unexpected,
     meetings::questions::{GivenAnswers, resolve},
-    write::{Scheduled, outcome},
+    write::Scheduled,
 };
 
 /// A booking to be made.
@@ -78,15 +79,6 @@ pub struct Listing {
     /// The last one of the page before.
     pub before: Option<BookingId>,
     pub limit: usize,
-}
-
-/// A booking for display, with the desk's label and the status at a given time.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ShownBooking {
-    /// The booking, its desk's label and its space's time zone.
-    pub details: BookingDetails,
-    /// Its status now.
-    pub status: BookingStatus,
 }
 
 /// A requested booking, and the user it would belong to.
@@ -209,7 +201,7 @@ impl Service {
             let proposed = self
                 .propose_or_replay(caller.actor(), write, command.await?.value)
                 .await?;
-            return self.show(proposed).await;
+            return self.show(caller.actor(), proposed).await;
         }
         let found = self.read_own(caller, Consistency::Linearizable, |view| {
             own(view, wanted.booking)
@@ -282,7 +274,7 @@ impl Service {
             },
         };
         let proposed = self.propose(caller.actor(), write, command).await?;
-        self.show(proposed).await
+        self.show(caller.actor(), proposed).await
     }
 
     /// A booking of the caller's, any of its space for a front desk, or any for an administrator.
@@ -297,7 +289,7 @@ impl Service {
         booking: BookingId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let indexed = self.read_own(caller, consistency, |view| {
-            own(view, booking).map(|booking| shown(view, booking))
+            own(view, booking).map(|booking| view.show(&booking, caller.actor()))
         });
         indexed.await?.transpose()
     }
@@ -330,7 +322,7 @@ impl Service {
         let proposed = self.propose_by_schedule(actor, write, prepare);
         let Scheduled { prepared, decided } = proposed.await;
         match (decided, prepared) {
-            (Ok(proposed), _) => self.show(proposed).await,
+            (Ok(proposed), _) => self.show(caller.actor(), proposed).await,
             (Err(Failure::Refused(refused)), Some(interval)) => {
                 let with_alternatives =
                     self.with_alternatives(*refused, caller, requested, interval);
@@ -404,40 +396,8 @@ impl Service {
         failure: Failure,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let actor = caller.actor();
-        self.show(self.replay_or(actor, write, failure).await?)
+        self.show(actor, self.replay_or(actor, write, failure).await?)
             .await
-    }
-
-    /// Loads the details of a booking that was just decided.
-    pub(crate) async fn show(&self, proposed: Proposed) -> Result<Indexed<ShownBooking>, Failure> {
-        let Indexed { value, index } = outcome!(proposed, Booking)?;
-        let value = self.details(value, index).await;
-        value
-            .map(|value| Indexed { value, index })
-            .map_err(Failure::after)
-    }
-
-    /// A booking with its desk's label and its space's time zone. They rarely change and are never removed, so this
-    /// node's state will do, however old, unless it is too old to have them.
-    async fn details(&self, booking: Booking, index: u64) -> Result<ShownBooking, Failure> {
-        let known = |view: &ReadView<'_>| {
-            Some(ShownBooking {
-                details: query::known_booking_details(view.store, booking.clone())?,
-                status: booking.status(view.now),
-            })
-        };
-        // A title or a guest is not in the reply, so this node must have the entry itself.
-        if booking.info.0.is_none()
-            && let Some(shown) = self.read_local(known)?.value
-        {
-            return Ok(shown);
-        }
-        self.replica
-            .wait_applied(index, self.read_deadline())
-            .await?;
-        self.read_local(known)?
-            .value
-            .ok_or(Failure::Internal("a booking's desk is not there"))
     }
 }
 
@@ -495,18 +455,10 @@ pub(crate) fn page(
     (
         page.items
             .into_iter()
-            .map(|booking| shown(view, booking))
+            .map(|booking| view.show(&booking, Actor::Member(user)))
             .collect(),
         page.next,
     )
-}
-
-pub(crate) fn shown(view: &ReadView<'_>, booking: Booking) -> ShownBooking {
-    let status = booking.status(view.now);
-    ShownBooking {
-        details: query::booking_details(view.store, booking),
-        status,
-    }
 }
 
 /// The booking, if the viewer may know of it.
@@ -535,10 +487,7 @@ fn check_new_questions(
     if caller.is_stranger || booking.is_guest() || !must_answer(caller, Some(booking.user), &to) {
         return Ok(());
     }
-    let answers = query::booking_info(view.store, booking)
-        .answers
-        .0
-        .unwrap_or_default();
+    let answers = view.details(booking, caller.actor()).answers;
     let mut new = to.details.questions().to_vec();
     new.retain(|it| {
         !from.details.questions().contains(it) && answers.iter().all(|answer| answer.key != it.key)
@@ -574,11 +523,7 @@ fn edit_command(
     });
     let mut answers = answers.transpose()?;
     // An unchanged answer keeps the label that its question had.
-    for stored in query::booking_info(view.store, &old)
-        .answers
-        .0
-        .unwrap_or_default()
-    {
+    for stored in view.details(&old, caller.actor()).answers {
         if let Some(same) = answers
             .iter_mut()
             .flatten()

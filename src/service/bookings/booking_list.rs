@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Command, Instant, Interval,
+    Actor, Command, Instant, Interval,
     accounts::account::{Role, User},
     bookings::{
         booking::{Booking, BookingStatus},
@@ -15,7 +15,7 @@ use mesto_booking::{
     text::{Notice, TimeZoneName},
 };
 
-use super::booking::{ShownBooking, shown};
+use super::shown::ShownBooking;
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
     accounts::user_list::user_named, failure::unexpected, write::outcome,
@@ -109,7 +109,7 @@ impl Service {
         consistency: Consistency,
         wanted: &BookingList,
     ) -> Result<Indexed<(Vec<Listed>, Option<Next>)>, Failure> {
-        let indexed = self.read(staff, consistency, |view| list(view, wanted));
+        let indexed = self.read(staff, consistency, |view| list(view, staff.actor(), wanted));
         indexed.await?.transpose()
     }
 
@@ -160,7 +160,11 @@ impl Service {
     }
 }
 
-fn list(view: &ReadView<'_>, wanted: &BookingList) -> Result<(Vec<Listed>, Option<Next>), Failure> {
+fn list(
+    view: &ReadView<'_>,
+    actor: Actor,
+    wanted: &BookingList,
+) -> Result<(Vec<Listed>, Option<Next>), Failure> {
     let space = match &wanted.space {
         None => None,
         Some(name) => {
@@ -211,7 +215,7 @@ fn list(view: &ReadView<'_>, wanted: &BookingList) -> Result<(Vec<Listed>, Optio
     };
     let show = |booking: Booking| Listed {
         user: query::user(view.store, booking.user),
-        shown: shown(view, booking),
+        shown: view.show(&booking, actor),
     };
     Ok((items.into_iter().map(show).collect(), next))
 }

@@ -12,9 +12,10 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{NewBooking, ShownBooking},
+    booking::NewBooking,
     dry_run::{DryRunQuery, DryRunResult},
     series::{NewSeries, ShownSeries},
+    shown::ShownBooking,
     waitlist::{NewWait, WaitTarget},
 };
 use crate::{

@@ -13,8 +13,9 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{Requested, ShownBooking},
+    booking::Requested,
     placement::{place_on, space_at},
+    shown::ShownBooking,
 };
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
@@ -36,7 +37,7 @@ impl Service {
         let command = Command::CheckIn { booking };
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command).await?;
-        self.show(proposed).await
+        self.show(caller.actor(), proposed).await
     }
 
     /// Records an arrival, regardless of the check-in rules.
@@ -53,7 +54,7 @@ impl Service {
         let since = Since;
         let command = Command::RecordArrival { since, booking };
         let proposed = self.propose(caller.actor(), write, command).await?;
-        self.show(proposed).await
+        self.show(caller.actor(), proposed).await
     }
 
     /// Checks the caller in to whichever booking of theirs is at a desk now. A caller who has none, and may book the running slot,
@@ -98,7 +99,7 @@ impl Service {
         let command = Command::CheckInAtDesk { desk, code };
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command).await?;
-        self.show(proposed).await
+        self.show(caller.actor(), proposed).await
     }
 
     /// The times of today until which the caller could book a desk from its running slot on, by this node's state.

@@ -9,12 +9,12 @@ use std::fmt::Display;
 
 use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use mesto_booking::{
-    Command, Instant, Interval,
+    Actor, Command, Instant, Interval,
     accounts::{account::User, unproven::is_stranger},
     bookings::booking::Booking,
     ids::{BookingId, DeskId},
     instant::DAY_MS,
-    query,
+    query::{self, BookingDetails},
     secret::TokenHash,
     spaces::layout::{Desk, DeskKind},
 };
@@ -126,9 +126,9 @@ impl Service {
         booking: BookingId,
     ) -> Result<Indexed<Calendar>, Failure> {
         let indexed = self.read_own(caller, consistency, |view| {
-            let own = super::booking::own(view, booking).map(|it| event_of(view, &it));
-            let events =
-                vec![own.or_else(|failure| invitation_event(view, booking).ok_or(failure))?];
+            let own = super::booking::own(view, booking);
+            let known = own.or_else(|failure| attended(view, booking).ok_or(failure))?;
+            let events = vec![event_for(view, &known, caller.actor())];
             Ok(Calendar {
                 name: "Mesto".to_owned(),
                 method: Some(Method::Publish),
@@ -148,7 +148,7 @@ impl Service {
     ) -> Result<Indexed<Calendar>, Failure> {
         let indexed = self.read_as_admin_at(admin, consistency, |view| {
             let desk = query::desk(view.store, desk)?;
-            Some(feed_of_desk(view, &desk))
+            Some(feed_of_desk(view, admin, &desk))
         });
         indexed.await?.found_or(Failure::NotFound("desk"))
     }
@@ -176,14 +176,14 @@ fn feed_of(view: &ReadView<'_>, user: &User) -> Calendar {
     let bookings = query::bookings_within(view.store, user.id, window(view.now), FEED_ITEMS_MAX);
     let mut events: Vec<Event> = bookings
         .iter()
-        .map(|booking| event_of(view, booking))
+        .map(|booking| event_for(view, booking, Actor::Member(user.id)))
         .collect();
     if !is_stranger(view.store, user) {
         let attended = query::attended_by(view.store, user.id, None, FEED_ITEMS_MAX).items;
         let attended = attended
             .iter()
             .filter(|it| it.interval.overlaps(window(view.now)));
-        events.extend(attended.map(|it| attendees_event_of(view, it)));
+        events.extend(attended.map(|it| event_for(view, it, Actor::Member(user.id))));
     }
     events.truncate(FEED_ITEMS_MAX);
     Calendar {
@@ -193,38 +193,28 @@ fn feed_of(view: &ReadView<'_>, user: &User) -> Calendar {
     }
 }
 
-/// A booking as an event of its user's calendar.
-pub(crate) fn event_of(view: &ReadView<'_>, booking: &Booking) -> Event {
-    let mut event = untitled_event_of(view, booking);
-    let info = query::booking_info(view.store, booking);
-    let guest = info.guest.map(|guest| guest.person.name.to_string());
-    let parts = [info.title.map(String::from), guest, Some(event.summary)];
-    event.summary = parts.into_iter().flatten().collect::<Vec<_>>().join(" · ");
-    event
+/// A booking as an event of an account's calendar.
+fn event_for(view: &ReadView<'_>, booking: &Booking, actor: Actor) -> Event {
+    let BookingDetails { title, guest, .. } = view.details(booking, actor);
+    let texts = [
+        title.map(String::from),
+        guest.map(|it| it.person.name.into()),
+    ];
+    event_of(view, booking, texts.into_iter().flatten())
 }
 
-/// The same for a member who is invited, who sees the title and not the guest.
-pub(crate) fn attendees_event_of(view: &ReadView<'_>, booking: &Booking) -> Event {
-    let mut event = untitled_event_of(view, booking);
-    if let Some(title) = query::booking_info(view.store, booking).title {
-        event.summary = format!("{title} · {}", event.summary);
-    }
-    event
+/// A meeting, if the caller is invited to it.
+fn attended(view: &ReadView<'_>, booking: BookingId) -> Option<Booking> {
+    let caller = view.caller.filter(|it| !it.is_stranger)?;
+    query::booking(view.store, booking).filter(|it| query::is_invited(view.store, it, caller.user))
 }
 
-/// The event of a meeting, if the caller is invited to it.
-fn invitation_event(view: &ReadView<'_>, booking: BookingId) -> Option<Event> {
-    let (caller, booking) = (
-        view.caller.filter(|it| !it.is_stranger)?,
-        query::booking(view.store, booking)?,
-    );
-    let mut attendees = query::attendees(view.store, &booking).into_iter();
-    let is_invited = attendees.any(|it| it.is_invited() && it.user == Some(caller.user));
-    is_invited.then(|| attendees_event_of(view, &booking))
-}
-
-/// A booking's event without any text that its user has chosen.
-pub(crate) fn untitled_event_of(view: &ReadView<'_>, booking: &Booking) -> Event {
+/// A booking's event, whose summary begins with these texts.
+pub(crate) fn event_of(
+    view: &ReadView<'_>,
+    booking: &Booking,
+    texts: impl IntoIterator<Item = String>,
+) -> Event {
     let label = query::desk(view.store, booking.desk).map(|desk| desk.label.to_string());
     let space = query::space(view.store, booking.space);
     let space = space.map(|space| space.details.name.to_string());
@@ -243,7 +233,7 @@ pub(crate) fn untitled_event_of(view: &ReadView<'_>, booking: &Booking) -> Event
         changed_at: query::changed_at(view.store, booking),
         created_at: booking.created_at,
         interval: booking.interval,
-        summary: format!("{label}, {space}"),
+        summary: Vec::from_iter(texts.into_iter().chain([format!("{label}, {space}")])).join(" · "),
         location: hall.map_or_else(|| space.clone(), |hall| format!("{space}, {hall}")),
         description: booking.id.to_string(),
         status,
@@ -260,15 +250,15 @@ fn keep_what_is_near(events: &mut Vec<Event>, now: Instant) {
     events.truncate(FEED_ITEMS_MAX);
 }
 
-fn feed_of_desk(view: &ReadView<'_>, desk: &Desk) -> Calendar {
+fn feed_of_desk(view: &ReadView<'_>, admin: &Admin, desk: &Desk) -> Calendar {
     let window = window(view.now);
     let taken = query::desk_occupied(view.store, desk, window);
     let mut events: Vec<Event> = taken
         .iter()
         .filter_map(|taken| query::booking(view.store, taken.booking))
         .map(|booking| Event {
-            summary: summary_for_staff(view, &booking),
-            ..untitled_event_of(view, &booking)
+            summary: summary_for_staff(view, view.details(&booking, admin.actor())),
+            ..event_of(view, &booking, None)
         })
         .collect();
     let blocks = query::blocks_of_desk(view.store, desk);
@@ -301,8 +291,8 @@ fn feed_of_desk(view: &ReadView<'_>, desk: &Desk) -> Calendar {
 }
 
 /// Returns the booking's occupant and title.
-fn summary_for_staff(view: &ReadView<'_>, booking: &Booking) -> String {
-    let info = query::booking_info(view.store, booking);
+fn summary_for_staff(view: &ReadView<'_>, info: BookingDetails) -> String {
+    let booking = &info.booking;
     let who = match (info.guest, user_of(view, booking)) {
         (Some(guest), host) => format!("{}, guest of {host}", guest.person.name),
         (None, host) if booking.is_guest() => format!("Guest of {host}"),

@@ -10,7 +10,7 @@ use mesto_booking::{
     text::TimeZoneName,
 };
 
-use super::booking::{ShownBooking, own_conflict, shown};
+use super::booking::own_conflict;
 use crate::{
     Caller, Consistency, Failure, Proposed, ReadView, RefusedPart, Service, Write,
     limits::CONFLICTS_WITH_ALTERNATIVES_MAX, write::Scheduled,
@@ -158,43 +158,12 @@ impl Service {
             .and_then(|indexed| indexed.value)
             .unwrap_or_default()
     }
-
-    /// Bookings as they are shown. Desks and spaces are never removed, so this node's state will do, unless it is too old to
-    /// have them.
-    pub(crate) async fn show_bookings(
-        &self,
-        bookings: &[Booking],
-        index: u64,
-    ) -> Result<Vec<ShownBooking>, Failure> {
-        let known = |view: &ReadView<'_>| show_all(view, bookings);
-        // A title is not in the reply, so this node must have the entry itself.
-        if bookings.iter().all(|it| it.info.0.is_none())
-            && let Some(all) = self.read_local(known)?.value
-        {
-            return Ok(all);
-        }
-        self.replica
-            .wait_applied(index, self.read_deadline())
-            .await?;
-        let indexed = self.read_local(known)?.value;
-        indexed.ok_or(Failure::Internal("a booking's desk is not there"))
-    }
 }
 
 /// Whether the caller may see a booking that `maker` made with others: staff see those of their own space, wherever the rest
 /// was moved.
 pub(crate) fn may_see(caller: &Caller, maker: UserId, booking: &Booking) -> bool {
     [maker, booking.user].contains(&caller.user) || caller.manages(booking.space)
-}
-
-/// Bookings as they are shown, if the state knows their desks.
-pub(crate) fn show_all(view: &ReadView<'_>, bookings: &[Booking]) -> Option<Vec<ShownBooking>> {
-    let show = |booking: &Booking| {
-        query::desk(view.store, booking.desk)?;
-        query::space(view.store, booking.space)?;
-        Some(shown(view, booking.clone()))
-    };
-    bookings.iter().map(show).collect()
 }
 
 /// Whether others of the hall may do instead of the desk.

@@ -6,19 +6,17 @@ use std::collections::BTreeMap;
 
 use mesto_booking::{
     Command, Instant, Placement,
-    bookings::{
-        booking::Booking,
-        group_and_series::{Group, Seat},
-    },
+    bookings::group_and_series::{Group, Seat},
     ids::{DeskId, GroupId, UserId},
-    query,
+    query::{self, Reader},
     text::{Email, TimeZoneName},
 };
 
 use super::{
-    booking::{ShownBooking, forbidden_first},
-    group_and_series::{PreparedCommand, RequestedPart, may_see, show_all},
+    booking::forbidden_first,
+    group_and_series::{PreparedCommand, RequestedPart, may_see},
     placement::place_on,
+    shown::ShownBooking,
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected,
@@ -105,9 +103,11 @@ impl Service {
                 |caller: &Caller| caller.user == group.organiser || caller.manages(group.space);
             let caller = view.caller.filter(sees)?;
             bookings.retain(|booking| may_see(&caller, group.organiser, booking));
-            let mut shown = shown_group(view, group, &bookings)?;
-            hide_others_text(&caller, &mut shown.bookings);
-            Some(shown)
+            Some(ShownGroup {
+                time_zone: query::space(view.store, group.space)?.details.time_zone,
+                bookings: Vec::from_iter(bookings.iter().map(|it| view.show(it, caller.actor()))),
+                group,
+            })
         });
         indexed.await?.found_or(Failure::NotFound("group"))
     }
@@ -150,12 +150,13 @@ impl Service {
         let Indexed { value, index } =
             outcome!(proposed, Group { group, bookings } => (group, bookings))?;
         let (group, bookings) = value;
-        let shown = self.show_bookings(&bookings, index).await;
-        let mut bookings = shown.map_err(Failure::after)?;
+        let actor = caller.actor();
+        let mut bookings = self
+            .show_all(&bookings, Reader::Proposer { actor, index }, index)
+            .await?;
         let first = bookings.first().ok_or_else(unexpected)?;
         let time_zone = first.details.time_zone.clone();
         bookings.retain(|shown| may_see(caller, group.organiser, &shown.details.booking));
-        hide_others_text(caller, &mut bookings);
         let value = ShownGroup {
             group,
             time_zone,
@@ -163,27 +164,6 @@ impl Service {
         };
         Ok(Indexed { value, index })
     }
-}
-
-/// A seat's title and the reason for its cancellation are for its user and for staff, not for the organiser.
-fn hide_others_text(caller: &Caller, bookings: &mut [ShownBooking]) {
-    for details in bookings.iter_mut().map(|shown| &mut shown.details) {
-        let booking = &details.booking;
-        if booking.user != caller.user && !caller.manages(booking.space) {
-            details.title = None;
-            // The notice of a bulk cancel is for everybody.
-            details.notice.take_if(|_| booking.info.0.is_some());
-        }
-    }
-}
-
-fn shown_group(view: &ReadView<'_>, group: Group, bookings: &[Booking]) -> Option<ShownGroup> {
-    let time_zone = query::space(view.store, group.space)?.details.time_zone;
-    Some(ShownGroup {
-        group,
-        time_zone,
-        bookings: show_all(view, bookings)?,
-    })
 }
 
 fn seat_wanted(seat: &NewSeat) -> RequestedPart {

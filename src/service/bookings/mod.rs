@@ -18,6 +18,7 @@ pub mod recurrence;
 pub mod running;
 pub mod series;
 pub mod series_change;
+pub mod shown;
 pub mod suggestions;
 pub mod today;
 mod undo;

@@ -12,8 +12,9 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{Listing, ShownBooking, page, shown},
+    booking::{Listing, page},
     running::Running,
+    shown::ShownBooking,
 };
 use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, Viewer};
 
@@ -214,7 +215,8 @@ impl Places {
         let held = wait
             .held
             .and_then(|held| query::booking(view.store, held.booking));
-        let held = held.and_then(|booking| self.place(view, shown(view, booking)));
+        let held = held
+            .and_then(|booking| self.place(view, view.show(&booking, Actor::Member(wait.user))));
         Some(WaitWithPlace {
             space,
             hall,

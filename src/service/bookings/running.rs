@@ -8,10 +8,7 @@ use mesto_booking::{
     instant::MINUTE_MS,
 };
 
-use super::{
-    booking::{ShownBooking, own},
-    placement::space_at,
-};
+use super::{booking::own, placement::space_at, shown::ShownBooking};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Write, spaces::schedule::Schedule,
 };
@@ -74,7 +71,7 @@ impl Service {
             Ok((read.await?.value?, ()))
         };
         let proposed = self.propose_by_schedule(caller.actor(), write, prepare);
-        self.show(proposed.await.decided?).await
+        self.show(caller.actor(), proposed.await.decided?).await
     }
 }
 

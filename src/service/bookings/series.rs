@@ -16,19 +16,20 @@ use std::collections::BTreeSet;
 use mesto_booking::{
     Command, Instant, Placement,
     bookings::group_and_series::{MAX_OCCURRENCES, Series},
-    ids::{DeskId, SeriesId, UserId},
+    ids::{DeskId, SeriesId, UserId, index_of},
     instant::DAY_MS,
-    query,
+    query::{self, Reader},
     spaces::calendar::LocalDate,
     text::TimeZoneName,
 };
 
 use super::{
-    booking::{ShownBooking, forbidden_first, must_answer},
-    group_and_series::{PreparedCommand, RequestedPart, may_see, show_all},
+    booking::{forbidden_first, must_answer},
+    group_and_series::{PreparedCommand, RequestedPart, may_see},
     placement::{beyond_the_calendar, interval},
     recurrence::{Ends, MAX_SPAN_DAYS, Pattern},
     series_change::own_series,
+    shown::ShownBooking,
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected,
@@ -132,7 +133,7 @@ impl Service {
     ) -> Result<Indexed<ShownSeries>, Failure> {
         let indexed = self.read_own(caller, consistency, |view| {
             let (series, bookings, time_zone) = own_series(view, series).ok()?;
-            let bookings = show_all(view, &bookings)?;
+            let bookings = Vec::from_iter(bookings.iter().map(|it| view.show(it, caller.actor())));
             Some(ShownSeries {
                 series,
                 time_zone,
@@ -150,11 +151,15 @@ impl Service {
         let Indexed { value, index } =
             outcome!(proposed, Series { series, bookings } => (series, bookings))?;
         let (series, bookings) = value;
-        let shown = self.show_bookings(&bookings, index).await;
-        let mut bookings = shown.map_err(Failure::after)?;
+        let actor = caller.actor();
+        let mut bookings = self
+            .show_all(&bookings, Reader::Proposer { actor, index }, index)
+            .await?;
         let first = bookings.first().ok_or_else(unexpected)?;
         let time_zone = first.details.time_zone.clone();
-        bookings.retain(|shown| may_see(caller, series.user, &shown.details.booking));
+        // A team's manager can make a series, but not read it later.
+        let is_new = index_of(series.id.number()) == index;
+        bookings.retain(|shown| is_new || may_see(caller, series.user, &shown.details.booking));
         let value = ShownSeries {
             series,
             time_zone,

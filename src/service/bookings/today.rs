@@ -6,17 +6,17 @@ use mesto_booking::{
     Instant, Interval,
     bookings::booking::Booking,
     ids::{BookingId, SpaceId, ZoneId},
-    instant::MINUTE_MS,
     ledger::EventKind,
     query,
     spaces::{
         calendar::LocalDate,
-        layout::{Desk, Hall, MAX_BUFFER_MINUTES, Rules, Space},
+        layout::{Desk, Hall, Rules, Space},
     },
     text::Title,
 };
 
-use super::{booking::shown, booking_list::Listed};
+use super::booking_list::Listed;
+use crate::spaces::occupancy::{Obstacle, Occupancy};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service,
     collation::{sorted_by_floor, sorted_by_name},
@@ -128,7 +128,12 @@ impl Service {
             let id = query::space_id(view.store, space);
             let id = id.filter(|id| view.caller.is_some_and(|caller| caller.manages(*id)));
             let whole = id.and_then(|id| self.whole_space(view, id));
-            today(view, &*whole.ok_or(Failure::NotFound("space"))?, date)
+            today(
+                view,
+                caller,
+                &*whole.ok_or(Failure::NotFound("space"))?,
+                date,
+            )
         });
         indexed.await?.transpose()
     }
@@ -164,6 +169,7 @@ impl Service {
 
 fn today(
     view: &ReadView<'_>,
+    caller: &Caller,
     whole: &WholeSpace,
     date: Option<LocalDate>,
 ) -> Result<Today, Failure> {
@@ -180,7 +186,7 @@ fn today(
     let bookings = bookings.filter_map(|id| query::booking(view.store, *id));
     let listed = |booking: Booking| Listed {
         user: query::user(view.store, booking.user),
-        shown: shown(view, booking),
+        shown: view.show(&booking, caller.actor()),
     };
     let mut bookings: Vec<Listed> = bookings.map(listed).collect();
     bookings.sort_by_key(|listed| listed.shown.details.booking.interval.starts());
@@ -257,14 +263,11 @@ fn halls(
     zones: &Zones,
     day: Interval,
 ) -> Vec<(Hall, Vec<TodayDesk>)> {
-    let around = day.widened(u64::from(MAX_BUFFER_MINUTES) * MINUTE_MS);
-    let taken = query::occupied(view.store, whole.space.id, around);
-    let blocked = query::blocked(view.store, whole.space.id);
+    let occupancy = Occupancy::of_space(view, whole.space.id, day);
     let is_today = day.contains(view.now);
     let of_desk = |desk: &Desk| {
         let (rules, slots) = &zones[&desk.zone];
-        let taken = taken.get(&desk.id).map_or(&[][..], Vec::as_slice);
-        let blocks = blocked.get(&desk.id).map_or(&[][..], Vec::as_slice);
+        let occupancy = occupancy.at(desk);
         let is_in_use = desk.active && whole.space.details.open;
         let mut free: Vec<Interval> = Vec::new();
         for slot in slots
@@ -273,14 +276,10 @@ fn halls(
             .take(rules.longest_slots.unwrap_or(u16::MAX).into())
         {
             let is_free = is_in_use
-                && !desk.is_reserved(None, *slot)
                 && free.last().is_none_or(|last| last.ends() == slot.starts())
-                && !taken
-                    .iter()
-                    .any(|it| it.hinders(*slot, rules.buffer_minutes))
-                && !blocks
-                    .iter()
-                    .any(|it| it.interval.overlaps(*slot) && it.is_in_force(view.now, view.format));
+                && occupancy
+                    .obstacle(*slot, rules.buffer_minutes, None)
+                    .is_none();
             if !is_free {
                 break;
             }
@@ -291,7 +290,8 @@ fn halls(
         }
         let opens = slots.first().map_or(day.starts(), |slot| slot.starts());
         let at = if is_today { view.now } else { opens };
-        let is_kept = Interval::new(at, at.plus_ms(1)).is_ok_and(|at| desk.is_reserved(None, at));
+        let is_kept = Interval::new(at, at.plus_ms(1))
+            .is_ok_and(|at| desk.is_reserved_from(at.starts(), None, at));
         let owner = desk
             .owner()
             .filter(|_| is_kept)
@@ -299,7 +299,7 @@ fn halls(
         TodayDesk {
             desk: desk.clone(),
             kept_for: owner.map(|user| user.name().to_owned()),
-            is_blocked: !is_in_use || blocks.iter().any(|it| it.interval.contains(at)),
+            is_blocked: !is_in_use || occupancy.obstacle_at(at) == Some(Obstacle::Block),
             free,
         }
     };

@@ -10,8 +10,9 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{NewBooking, Requested, ShownBooking},
+    booking::{NewBooking, Requested},
     placement::place_on,
+    shown::ShownBooking,
 };
 use crate::{Caller, Failure, Indexed, ReadView, Service, Write};
 
@@ -28,8 +29,11 @@ impl Service {
             since: Since,
             booking,
         };
-        self.show(self.propose(caller.actor(), write, command).await?)
-            .await
+        self.show(
+            caller.actor(),
+            self.propose(caller.actor(), write, command).await?,
+        )
+        .await
     }
 
     /// Cancels a booking, for staff. Unlike [`Self::cancel`], this works for a booking that has started, if it is only minutes old.
@@ -44,8 +48,11 @@ impl Service {
             since: Since,
             booking,
         };
-        self.show(self.propose(caller.actor(), write, command).await?)
-            .await
+        self.show(
+            caller.actor(),
+            self.propose(caller.actor(), write, command).await?,
+        )
+        .await
     }
 
     /// The host of a walk-in whom staff seat: nobody, or the caller until the cluster's format allows that.

@@ -12,10 +12,7 @@ use mesto_booking::{
     text::Amenity,
 };
 
-use super::{
-    booking::{ShownBooking, forbidden_first},
-    placement::interval,
-};
+use super::{booking::forbidden_first, placement::interval, shown::ShownBooking};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
     limits::CATCH_UP_TRIES, spaces::schedule::Schedule, text::stored_amenity, write::outcome,
@@ -162,7 +159,7 @@ impl Service {
         let command = Command::ConfirmHold { wait };
         let actor = caller.actor();
         let proposed = self.propose(actor, write, command).await?;
-        self.show(proposed).await
+        self.show(caller.actor(), proposed).await
     }
 
     /// Returns the caller's waitlist entries, oldest first.

@@ -1,9 +1,6 @@
 //! The columns and rows of each export. Their headers are those that an import reads.
 
-use mesto_booking::meetings::{
-    attendee::Attendee,
-    question::{Answer, AnswerValue},
-};
+use mesto_booking::meetings::question::{Answer, AnswerValue};
 use std::collections::BTreeMap;
 
 use jiff::{Timestamp, Zoned, civil::Date, tz::TimeZone};
@@ -12,7 +9,7 @@ use mesto_booking::{
     accounts::account::{Role, User, UserStatus},
     bookings::booking::Booking,
     ids::HallId,
-    query::{self, BookingFilter, MAX_PAGE_ITEMS},
+    query::{self, BookingDetails, BookingFilter, MAX_PAGE_ITEMS, Reader},
     spaces::{
         desk_kind::DeskKind,
         layout::{Hall, Space},
@@ -177,6 +174,7 @@ pub(super) fn desks(sheet: &mut Sheet, service: &Service, spaces: &[Space]) -> R
 pub(super) fn bookings(
     sheet: &mut Sheet,
     service: &Service,
+    reader: Reader,
     spaces: &[Space],
     selection: &Selection,
 ) -> Result<(), Failure> {
@@ -193,7 +191,8 @@ pub(super) fn bookings(
     // These columns are there only if a booking fills them.
     let mut is_used = [false; 3];
     for space in spaces {
-        for_each_booking(service, (space, selection), optional_cells, |cells| {
+        let read = |view: &ReadView<'_>, it: &Booking| optional_cells(&view.details(it, reader));
+        for_each_booking(service, space, selection, read, |cells| {
             is_used
                 .iter_mut()
                 .zip(cells)
@@ -217,15 +216,17 @@ pub(super) fn bookings(
             .value;
         let halls = BTreeMap::from_iter(halls.into_iter().map(|hall| (hall.id, hall)));
         let read = |view: &ReadView<'_>, it: &Booking| {
+            let details = view.details(it, reader);
             (
                 it.interval,
-                names(view, it, &halls),
-                optional_cells(view, it),
+                names(view, &details, &halls),
+                optional_cells(&details),
             )
         };
         for_each_booking(
             service,
-            (space, selection),
+            space,
+            selection,
             read,
             |(interval, names, optional)| {
                 let [email, name, hall, desk, title, guest] = &names;
@@ -259,7 +260,8 @@ fn time_zone(space: &Space) -> Result<TimeZone, Failure> {
 /// Goes through the selected bookings of a space page by page. Only `read` runs while the state is held.
 fn for_each_booking<T>(
     service: &Service,
-    (space, selection): (&Space, &Selection),
+    space: &Space,
+    selection: &Selection,
     read: impl Fn(&ReadView<'_>, &Booking) -> T,
     mut visit: impl FnMut(T) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
@@ -298,28 +300,30 @@ fn for_each_booking<T>(
     }
 }
 
-fn names(view: &ReadView<'_>, booking: &Booking, halls: &BTreeMap<HallId, Hall>) -> [String; 6] {
+fn names(
+    view: &ReadView<'_>,
+    details: &BookingDetails,
+    halls: &BTreeMap<HallId, Hall>,
+) -> [String; 6] {
+    let booking = &details.booking;
     let user = query::user(view.store, booking.user);
     let (email, name) = user
         .map(|it| (it.email, it.display_name))
         .unwrap_or_default();
-    let desk = query::desk(view.store, booking.desk);
-    let info = query::booking_info(view.store, booking);
-    let guest = info.guest.map(|guest| guest.person);
+    let guest = details.guest.as_ref().map(|guest| &guest.person);
     let unnamed = booking.is_guest().then_some(UNNAMED_GUEST);
     [
         text(email),
         text(name),
         text(halls.get(&booking.hall).map(|hall| &hall.name)),
-        text(desk.map(|desk| desk.label)),
-        text(info.title),
-        text(guest.as_ref().map(|it| it.name.as_str()).or(unnamed)),
+        details.desk_label.to_string(),
+        text(details.title.as_ref()),
+        text(guest.map(|it| it.name.as_str()).or(unnamed)),
     ]
 }
 
 /// A booking's guest address, answers and attendees.
-fn optional_cells(view: &ReadView<'_>, booking: &Booking) -> [String; 3] {
-    let info = query::booking_info(view.store, booking);
+fn optional_cells(details: &BookingDetails) -> [String; 3] {
     let answer = |it: &Answer| match &it.value {
         AnswerValue::Text(text) => format!("{}: {text}", it.label),
         AnswerValue::Number(number) => format!("{}: {number}", it.label),
@@ -327,9 +331,7 @@ fn optional_cells(view: &ReadView<'_>, booking: &Booking) -> [String; 3] {
             format!("{}: {}", it.label, if *is_ticked { "yes" } else { "no" })
         }
     };
-    let attendees = query::attendees(view.store, booking)
-        .into_iter()
-        .filter(Attendee::is_invited);
+    let attendees = details.attendees.iter().filter(|it| it.is_invited());
     let attendees = attendees.map(|it| {
         it.person
             .email
@@ -338,8 +340,13 @@ fn optional_cells(view: &ReadView<'_>, booking: &Booking) -> [String; 3] {
             .to_owned()
     });
     [
-        text(info.guest.and_then(|guest| guest.person.email)),
-        Vec::from_iter(info.answers.0.iter().flatten().map(answer)).join("; "),
+        text(
+            details
+                .guest
+                .as_ref()
+                .and_then(|it| it.person.email.as_ref()),
+        ),
+        Vec::from_iter(details.answers.iter().map(answer)).join("; "),
         Vec::from_iter(attendees).join("; "),
     ]
 }

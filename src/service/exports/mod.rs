@@ -131,6 +131,7 @@ impl Service {
             name = format!("{name}-{}", statement.insert(read.await?.value).month);
         }
         let (service, selection) = (Arc::clone(self), selection.clone());
+        let reader = admin.actor().into();
         let written = tokio::task::spawn_blocking(move || {
             let _turn = turn;
             let mut sheet = Sheet::new(format, subject.name())?;
@@ -139,7 +140,7 @@ impl Service {
                 (.., Some(statement)) => statement::write(&mut sheet, &statement),
                 (Subject::Desks, ..) => lists::desks(&mut sheet, &service, &spaces),
                 (Subject::Bookings, ..) => {
-                    lists::bookings(&mut sheet, &service, &spaces, &selection)
+                    lists::bookings(&mut sheet, &service, reader, &spaces, &selection)
                 }
                 _ => lists::members(&mut sheet, &service),
             }?;

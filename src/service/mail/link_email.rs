@@ -1,40 +1,31 @@
 //! Short emails that link to a page: a team invitation, a pass, a request for staff to decide, and a visitor who has come.
 
-use super::due::has_contact;
-use mesto_booking::meetings::attendee::Attendee;
-use mesto_booking::memberships::allowance::Unit;
 use mesto_booking::{
-    Interval,
-    accounts::account::{Role, User},
+    Actor, Interval,
+    accounts::{
+        account::{Role, User},
+        identity::Identity,
+    },
     bookings::booking::Booking,
-    text::TimeZoneName,
-};
-use mesto_booking::{
-    accounts::identity::Identity,
     ids::UserId,
     ledger::{Event, EventKind},
     mail::MAX_AGE_MS,
-    memberships::pass::Pass,
+    memberships::{allowance::Unit, pass::Pass},
     query,
-    settings::Language,
-    text::{self, Name},
+    text::{self, Name, TimeZoneName},
 };
 
-use super::{Email, TokenEmail, i18n::Texts};
+use super::{
+    Email, TokenEmail,
+    booking_email::has_proven_authors,
+    i18n::Texts,
+    plan::Recipient,
+    quoting::{Quoted, UserText},
+};
 use crate::ReadView;
 
 #[derive(Debug, Clone)]
-pub(super) struct LinkEmail {
-    /// The recipient's account, or the manager who invited the address.
-    pub(super) user: UserId,
-    pub(super) to: text::Email,
-    pub(super) is_verified: bool,
-    pub(super) language: Language,
-    topic: Topic,
-}
-
-#[derive(Debug, Clone)]
-enum Topic {
+pub(super) enum LinkEmail {
     /// It quotes only the team's name, which an administrator chose, because the address may be anybody's.
     TeamInvitation(Name),
     Pass(Pass),
@@ -44,13 +35,13 @@ enum Topic {
         interval: Interval,
         time_zone: TimeZoneName,
     },
-    /// The name of a visitor or attendee.
-    Arrival(String),
+    /// The name of a visitor or attendee, if it may be quoted.
+    Arrival(Option<Quoted>),
 }
 
 impl LinkEmail {
     /// The email that an event calls for, while its invitation or pass is there.
-    pub(super) fn of(view: &ReadView<'_>, event: &Event) -> Option<Self> {
+    pub(super) fn of(view: &ReadView<'_>, event: &Event) -> Option<(Recipient, Self)> {
         let (user, to, topic) = match event.kind {
             EventKind::Identity(Identity::TeamInvitationMade { team, invitation }) => {
                 let invitation = query::team_invitation(view.store, invitation)
@@ -58,7 +49,7 @@ impl LinkEmail {
                 (
                     invitation.invited_by,
                     invitation.email,
-                    Topic::TeamInvitation(query::team(view.store, team)?.name),
+                    LinkEmail::TeamInvitation(query::team(view.store, team)?.name),
                 )
             }
             EventKind::Identity(Identity::PassGiven { user, pass })
@@ -67,7 +58,7 @@ impl LinkEmail {
                 (
                     user,
                     query::user(view.store, user)?.email?,
-                    Topic::Pass(query::pass(view.store, user, pass)?),
+                    LinkEmail::Pass(query::pass(view.store, user, pass)?),
                 )
             }
             _ if view.now > event.at.plus_ms(MAX_AGE_MS) => return None,
@@ -86,7 +77,7 @@ impl LinkEmail {
                 (
                     user,
                     query::user(view.store, user).filter(is_staff)?.email?,
-                    Topic::Request {
+                    LinkEmail::Request {
                         place,
                         interval,
                         time_zone: space.time_zone,
@@ -95,49 +86,55 @@ impl LinkEmail {
             }
             EventKind::VisitorArrived { visitor } => {
                 let visitor = query::visitor(view.store, visitor)?;
-                arrival(view, visitor.host?, visitor.person.name.as_str())?
-            }
-            EventKind::AttendeeArrived { booking, number } => {
-                let attendee =
-                    query::attendee(view.store, booking, number).filter(Attendee::is_invited)?;
                 arrival(
                     view,
-                    query::booking(view.store, booking)?.user,
-                    attendee.person.label(),
+                    visitor.host?,
+                    UserText::new(visitor.person.name, true),
                 )?
+            }
+            EventKind::AttendeeArrived { booking, number } => {
+                let booking = query::booking(view.store, booking)?;
+                let listed = view
+                    .details(&booking, Actor::Member(booking.user))
+                    .attendees;
+                let attendee = listed
+                    .iter()
+                    .find(|it| it.number == number && it.is_invited())?;
+                let name =
+                    UserText::new(attendee.person.label(), has_proven_authors(view, &booking));
+                arrival(view, booking.user, name)?
             }
             _ => return None,
         };
         let account = query::user_by_email(view.store, &to);
-        let language = account
-            .as_ref()
-            .and_then(|it| query::preferences(view.store, it.id).language);
-        Some(Self {
-            user,
-            to,
-            // A manager can invite one address again and again, so invitations count towards the rate limit of unverified addresses.
-            is_verified: !matches!(topic, Topic::TeamInvitation(_))
-                && account.is_some_and(|it| it.email_verified_at.is_some()),
-            language: language.unwrap_or_else(|| query::settings(view.store).language),
+        // A manager can invite one address again and again, so invitations count towards the rate limit of unverified addresses.
+        let is_verified = !matches!(topic, LinkEmail::TeamInvitation(_))
+            && account.is_some_and(|it| it.email_verified_at.is_some());
+        Some((
+            Recipient {
+                user,
+                address: to,
+                is_verified,
+            },
             topic,
-        })
+        ))
     }
 
     /// `frame` has the recipient, the id and the brand.
     pub(super) fn render(&self, frame: &TokenEmail, public_url: &str) -> Email {
-        match &self.topic {
-            Topic::TeamInvitation(team) => frame.render_link(
+        match self {
+            LinkEmail::TeamInvitation(team) => frame.render_link(
                 "team-invitation",
                 public_url,
                 "/team",
                 &[("team", team.as_str())],
             ),
-            Topic::Request {
+            LinkEmail::Request {
                 place,
                 interval,
                 time_zone,
             } => {
-                let when = super::render::when_in(self.language, *interval, time_zone);
+                let when = super::render::when_in(frame.language, *interval, time_zone);
                 frame.render_link(
                     "staff-request",
                     public_url,
@@ -145,14 +142,14 @@ impl LinkEmail {
                     &[("place", place), ("when", &when)],
                 )
             }
-            Topic::Arrival(name) => frame.render_link(
+            LinkEmail::Arrival(name) => frame.render_link(
                 "visitor-arrived",
                 public_url,
                 "/bookings",
-                &[("name", name)],
+                &[("name", name.as_ref().map_or("…", Quoted::as_str))],
             ),
-            Topic::Pass(pass) => {
-                let texts = Texts::of(self.language);
+            LinkEmail::Pass(pass) => {
+                let texts = Texts::of(frame.language);
                 let unit = match pass.allowance.unit {
                     Unit::Days => "pass-days",
                     Unit::Hours => "pass-hours",
@@ -181,13 +178,12 @@ impl LinkEmail {
     }
 }
 
-/// An unverified address may be a stranger's, and gets no name that could advertise anything.
-fn arrival(view: &ReadView<'_>, host: UserId, name: &str) -> Option<(UserId, text::Email, Topic)> {
+fn arrival(
+    view: &ReadView<'_>,
+    host: UserId,
+    name: UserText,
+) -> Option<(UserId, text::Email, LinkEmail)> {
     let host = query::user(view.store, host)?;
-    let name = if host.email_verified_at.is_none() && has_contact(name) {
-        "…"
-    } else {
-        name
-    };
-    Some((host.id, host.email?, Topic::Arrival(name.to_owned())))
+    let name = name.quote(host.email_verified_at.is_some());
+    Some((host.id, host.email?, LinkEmail::Arrival(name)))
 }

@@ -14,17 +14,21 @@
 //! in the background. So an outage fills the list of waiting emails, which every node can show. Only a full list stops the
 //! cursor. A few bad recipients can fill it too, so the mailer then tries the later emails of others: one that is accepted
 //! shows that there is no outage.
+//!
+//! The list also holds the emails that are over a rate limit, and those of an account that has had its turn while others wait.
+//! It keeps one email of a [`Thread`], the last.
 
 use std::{
-    collections::{BTreeSet, VecDeque},
+    collections::{BTreeMap, BTreeSet, VecDeque},
     sync::Arc,
     time::Duration,
 };
 
 use mesto_booking::{
-    ids::{EmailId, index_of},
+    ids::{EmailId, UserId, index_of},
     mail::{
-        FailedEmail, MAX_AGE_MS, MAX_ATTEMPTS, NO_REPLY, SendAttempt, Trouble, max_failed_emails,
+        FailedEmail, MAX_AGE_MS, MAX_ATTEMPTS, NO_REPLY, SendAttempt, Thread, Trouble,
+        max_failed_emails,
     },
 };
 use tokio::{
@@ -35,16 +39,16 @@ use tokio::{
 
 use super::{
     SendError, Transport,
-    due::{Content, DueEmail, Origin, Retry},
+    backlog::{Backlog, cause_of},
+    due::Retry,
     health::Health,
     outbox::retry_in_ms,
+    plan::{Content, Delivery, Origin, Recipient},
 };
 use crate::{Context, Failure, Service, entropy::random};
 
 /// The most emails that are sent before the cursor is proposed.
 const BATCH_EMAILS: usize = 16;
-/// The most ledger records that are read for one batch.
-const BATCH_RECORDS: usize = 256;
 /// A batch starts no further email after this time, and waits no longer for one.
 const BATCH_TIME: Duration = Duration::from_secs(2);
 /// The maximum number of slow attempts that continue in the background.
@@ -82,6 +86,11 @@ struct Term {
     began: Instant,
     /// Up to here the ledger has nothing to send.
     looked: u64,
+    backlog: Backlog,
+    /// The account that caused the last emails, and how many in a row.
+    streak: (Option<UserId>, usize),
+    /// The emails that this leader has put on the waiting list.
+    waiting: BTreeMap<Thread, EmailId>,
     health: Health,
     retries: VecDeque<Retry>,
     next_retry_scan: Instant,
@@ -99,7 +108,7 @@ struct Term {
 
 /// An attempt in progress.
 struct Sending {
-    email: DueEmail,
+    email: Delivery,
     began: Instant,
     task: JoinHandle<Result<(), SendError>>,
 }
@@ -117,6 +126,9 @@ impl Term {
         Self {
             began: now,
             looked: 0,
+            backlog: Backlog::default(),
+            streak: (None, 0),
+            waiting: BTreeMap::new(),
             health: Health::default(),
             retries: VecDeque::new(),
             next_retry_scan: now,
@@ -129,9 +141,23 @@ impl Term {
         }
     }
 
+    /// Whether the account that caused the email has had a batch, and another's email waits behind it.
+    fn has_had_turn(&self, email: &Delivery) -> bool {
+        let (account, emails) = self.streak;
+        account.is_some()
+            && account == cause_of(&email.event)
+            && emails >= BATCH_EMAILS
+            && self.backlog.has_others_after(&email.event)
+    }
+
+    fn extend_streak(&mut self, email: &Delivery) {
+        let (cause, (account, emails)) = (cause_of(&email.event), self.streak);
+        self.streak = (cause, if account == cause { emails + 1 } else { 1 });
+    }
+
     /// One recipient has one attempt at a time, so that their emails keep their order and cannot take every connection.
-    fn has_connection_for(&self, to: &str) -> bool {
-        self.slow.len() < SLOW_MAX && self.slow.iter().all(|it| it.email.to != to)
+    fn has_connection_for(&self, to: &Recipient) -> bool {
+        self.slow.len() < SLOW_MAX && self.slow.iter().all(|it| it.email.to.address != to.address)
     }
 }
 
@@ -211,19 +237,24 @@ impl Mailer {
 
     /// Sends a batch after the cursor. Returns how many emails were attempted, and whether more may be due.
     async fn send_new(&self, term: &mut Term, limit: u16) -> Result<(usize, bool), Failure> {
-        let mut room = limit.saturating_sub(self.service.mail_outbox()?.waiting);
+        let waiting = self.service.mail_outbox()?.waiting;
+        let mut room = limit.saturating_sub(waiting);
         if room == 0 && Instant::now() < term.blocked_until {
             return self.send_ahead(term).await;
         }
-        let bounds = (BATCH_RECORDS, BATCH_EMAILS);
-        let batch =
-            self.service
-                .mail_batch(&self.origin, term.looked, bounds, term.is_catching_up)?;
+        if waiting == 0 || term.waiting.len() > 2 * usize::from(limit) {
+            term.waiting.clear();
+        }
+        let batch = self
+            .service
+            .mail_batch(&mut term.backlog, term.looked, term.is_catching_up)
+            .await?;
         let (began, mut sent, mut failed) = (Instant::now(), 0, Vec::new());
-        let (mut to, mut more, mut given_up) = (batch.to, batch.more, 0);
+        let (mut to, mut more, mut given_up) = (batch.to, batch.more && !batch.is_held, 0);
+        let mut threads = Vec::new();
         for email in batch.new {
-            let id = email.id;
-            if began.elapsed() > BATCH_TIME {
+            let (id, thread) = (email.id, Thread::of(&email.event.kind));
+            if began.elapsed() > BATCH_TIME || sent == BATCH_EMAILS {
                 (to, more) = (id.number(), true);
                 break;
             }
@@ -234,29 +265,36 @@ impl Mailer {
             // An old backlog goes through the list. That keeps the list full, by which a new leader knows to send old emails.
             let is_backlog = term.is_catching_up
                 && room > 0
-                && email.at.plus_ms(MAX_AGE_MS / 2).as_ms() < self.service.now_ms();
+                && email.event.at.plus_ms(MAX_AGE_MS / 2).as_ms() < self.service.now_ms();
+            // A flood must leave room for the emails of others.
+            let has_spare_room = room > limit / 2;
             // With each failure comes whether the email may be given up if the list is full.
-            let (attempt, may_give_up) =
-                if let Some(wait_ms) = self.service.unverified_wait_ms(&email.recipient()) {
-                    // The rate limit also bounds the log entries that a flood causes.
-                    sent += 1;
-                    // A flood to a stranger must leave room for the emails of members.
-                    let refused = Trouble::Refused { code: NO_REPLY };
-                    let trouble = if room > limit / 2 { UNSENT } else { refused };
-                    (failed_attempt(id, trouble, wait_ms), true)
-                } else if is_backlog
-                    || term.health.is_unavailable()
-                    || !term.has_connection_for(&email.to)
-                {
-                    (failed_attempt(id, UNSENT, 0), false)
+            let (attempt, may_give_up) = if let Some(wait_ms) = self.throttled_ms(&email) {
+                let replaces = thread.is_some_and(|it| term.waiting.contains_key(&it));
+                let trouble = if has_spare_room || replaces {
+                    UNSENT
                 } else {
-                    sent += 1;
-                    match self.send(term, email, room > 0).await {
-                        Some(Tried { result: Ok(()), .. }) => continue,
-                        Some(tried) => (self.attempt(id, tried.result, 0), tried.is_conclusive),
-                        None => (failed_attempt(id, UNSENT, 0), false),
-                    }
+                    Trouble::Refused { code: NO_REPLY }
                 };
+                (failed_attempt(id, trouble, wait_ms), true)
+            } else if is_backlog
+                || term.health.is_unavailable()
+                || !term.has_connection_for(&email.to)
+                || (room > limit / 4 && term.has_had_turn(&email))
+            {
+                (failed_attempt(id, UNSENT, 0), false)
+            } else {
+                sent += 1;
+                term.extend_streak(&email);
+                match self.send(term, email, room > 0).await {
+                    Some(Tried { result: Ok(()), .. }) => {
+                        threads.extend(thread.map(|it| (it, None)));
+                        continue;
+                    }
+                    Some(tried) => (self.attempt(id, tried.result, 0), tried.is_conclusive),
+                    None => (failed_attempt(id, UNSENT, 0), false),
+                }
+            };
             if room == 0 && !may_give_up {
                 (to, more) = (id.number(), true);
                 term.blocked_until = Instant::now() + FULL_WAIT;
@@ -266,6 +304,7 @@ impl Mailer {
                 given_up += 1;
             } else {
                 room -= 1;
+                threads.extend(thread.map(|it| (it, Some(id))));
             }
             failed.push(attempt);
         }
@@ -292,8 +331,35 @@ impl Mailer {
             }
         }
         term.looked = to;
-        term.is_catching_up &= more;
+        term.is_catching_up &= more || batch.is_held;
+        self.drop_overtaken(term, threads).await?;
         Ok((sent, more))
+    }
+
+    /// Takes the earlier emails of these threads off the waiting list. With each comes its new email, if that waits too.
+    async fn drop_overtaken(
+        &self,
+        term: &mut Term,
+        threads: Vec<(Thread, Option<EmailId>)>,
+    ) -> Result<(), Failure> {
+        let mut settled = Vec::new();
+        for (thread, waiting) in threads {
+            let earlier = match waiting {
+                Some(email) => term.waiting.insert(thread, email),
+                None => term.waiting.remove(&thread),
+            };
+            if let Some(email) = earlier.filter(|it| Some(*it) != waiting)
+                && self.service.failed_email(email)?.is_some()
+            {
+                settled.push(self.attempt(email, Ok(()), 0));
+            }
+        }
+        self.service.settle_emails(&context(), settled).await
+    }
+
+    fn throttled_ms(&self, email: &Delivery) -> Option<u64> {
+        let now_ms = self.service.now_ms();
+        self.service.mail_throttle.wait_ms(email, now_ms)
     }
 
     /// While the cursor is stopped, tries the next later email whose recipient has not failed. Returns what `send_new` does.
@@ -301,17 +367,18 @@ impl Mailer {
         if term.health.is_unavailable() {
             return Ok((0, false));
         }
-        let (after, bounds) = (term.looked_ahead, (BATCH_RECORDS, BATCH_RECORDS));
-        let batch = self.service.mail_batch(&self.origin, after, bounds, true)?;
+        let batch = self
+            .service
+            .mail_batch(&mut term.backlog, term.looked_ahead, true)
+            .await?;
         let other = batch.new.into_iter().find(|email| {
-            let to = email.recipient();
-            !term.health.is_failing(&to.address)
-                && term.has_connection_for(&to.address)
-                && self.service.unverified_wait_ms(&to).is_none()
+            !term.health.is_failing(email.to.address.as_str())
+                && term.has_connection_for(&email.to)
+                && self.throttled_ms(email).is_none()
         });
         let Some(email) = other else {
             term.looked_ahead = batch.to;
-            return Ok((0, batch.more));
+            return Ok((0, batch.more && !batch.is_held));
         };
         let id = email.id;
         term.looked_ahead = id.number() + 1;
@@ -338,17 +405,14 @@ impl Mailer {
                 break;
             };
             // An administrator may have discarded it since the scan.
-            let Some((failed, email)) = self.service.retried_email(&self.origin, id)? else {
+            let Some((failed, email)) = self.service.retried_email(id)? else {
                 continue;
             };
             let Some(email) = email else {
                 settled.push(self.attempt(id, Ok(()), failed.attempts));
                 continue;
             };
-            let is_limited = self
-                .service
-                .unverified_wait_ms(&email.recipient())
-                .is_some();
+            let is_limited = self.throttled_ms(&email).is_some();
             if is_limited || !term.has_connection_for(&email.to) {
                 continue;
             }
@@ -376,16 +440,24 @@ impl Mailer {
             .service
             .due_retries(|failed| !is_early || failed.attempts == 0)?;
         due.retain(|retry| {
-            retry.recipient.as_ref().is_none_or(|to| {
-                term.has_connection_for(&to.address)
-                    && self.service.unverified_wait_ms(to).is_none()
+            retry.email.as_ref().is_none_or(|email| {
+                term.has_connection_for(&email.to) && self.throttled_ms(email).is_none()
             })
         });
         if next_probe.is_some() {
             due.sort_by_cached_key(|retry| {
-                let to = retry.recipient.as_ref();
-                to.map(|to| term.health.probe_rank(&retry.id.to_string(), &to.address))
+                let to = retry.email.as_ref().map(|it| it.to.address.as_str());
+                to.map(|to| term.health.probe_rank(&retry.id.to_string(), to))
             });
+        } else {
+            // Accounts take turns, and the next scan lets in those whose emails have come to wait since.
+            let mut turns = BTreeMap::<_, usize>::new();
+            due.sort_by_cached_key(|retry| {
+                let cause = retry.email.as_ref().map(|it| cause_of(&it.event));
+                *turns.entry(cause).and_modify(|it| *it += 1).or_default()
+            });
+            let per_second = usize::try_from(self.emails_per_second).unwrap_or(usize::MAX);
+            due.truncate(per_second.saturating_mul(2).max(BATCH_EMAILS));
         }
         term.retries = due.into();
         Ok(next_probe.is_some() && !is_early)
@@ -433,10 +505,10 @@ impl Mailer {
     }
 
     /// Makes one attempt. If `may_detach`, a slow one continues in the background and `None` is returned.
-    async fn send(&self, term: &mut Term, email: DueEmail, may_detach: bool) -> Option<Tried> {
+    async fn send(&self, term: &mut Term, email: Delivery, may_detach: bool) -> Option<Tried> {
         let transport = Arc::clone(match email.content {
-            Content::Booking(_) | Content::Link(_) => &self.transport,
-            Content::Invitation(..) => &self.token_transport,
+            Content::Booking | Content::Link(_) => &self.transport,
+            Content::Invitation => &self.token_transport,
         });
         let (service, origin, due) = (
             Arc::clone(&self.service),
@@ -445,8 +517,10 @@ impl Mailer {
         );
         let attempt = async move {
             let rendered = Box::pin(due.render(&service, &origin)).await;
-            let rendered = rendered.map_err(|_| SendError::Rejected(UNSENT))?;
-            transport.send(&rendered).await
+            match rendered.map_err(|_| SendError::Rejected(UNSENT))? {
+                Some(rendered) => transport.send(&rendered).await,
+                None => Ok(()),
+            }
         };
         let mut sending = Sending {
             email,
@@ -465,17 +539,20 @@ impl Mailer {
         Some(self.note(term, &sending.email, result))
     }
 
-    fn note(&self, term: &mut Term, email: &DueEmail, result: Result<(), SendError>) -> Tried {
-        let (id, user) = (email.id, email.user);
+    fn note(&self, term: &mut Term, email: &Delivery, result: Result<(), SendError>) -> Tried {
+        let (id, user) = (email.id, email.to.user);
         match result {
             Ok(()) => {
-                self.service.count_unverified(&email.recipient());
+                let now_ms = self.service.now_ms();
+                self.service.mail_throttle.count_sent(email, now_ms);
                 tracing::debug!(email = %id, %user, "sent an email");
             }
             Err(error) => tracing::info!(email = %id, %user, %error, "cannot send an email"),
         }
         Tried {
-            is_conclusive: term.health.note(&id.to_string(), &email.to, result),
+            is_conclusive: term
+                .health
+                .note(&id.to_string(), email.to.address.as_str(), result),
             result,
         }
     }

@@ -3,7 +3,7 @@
 //! ```text
 //! request ─► MailQueue (this node's memory) ─ TokenEmail ───┐
 //!                                                           ├─► render ─► Email ─► Transport: SMTP or files
-//! ledger ──► outbox ─► Mailer (the leader) ─── BookingEmail ┘
+//! ledger ──► plan ─► Mailer (the leader) ───── BookingEmail ┘
 //! ```
 //!
 //! No error holds an address, a subject or the text of a mail server's reply: errors get into logs, and those name people. Only
@@ -11,6 +11,8 @@
 
 mod account_email;
 mod address_guard;
+mod backlog;
+mod booking_email;
 mod brand;
 mod due;
 mod file;
@@ -23,13 +25,16 @@ mod mime;
 mod notice;
 mod oauth;
 pub mod outbox;
+mod plan;
 mod queue;
+mod quoting;
 mod render;
 mod smtp;
 mod smtp_options;
 mod smtp_reply;
 mod smtp_report;
 mod smtp_session;
+mod throttle;
 
 use std::fmt;
 
@@ -41,18 +46,20 @@ use mesto_booking::{
 use thiserror::Error;
 
 pub use account_email::{EMAIL_VERIFICATION_PATH, EmailKind, PASSWORD_RESET_PATH, TokenEmail};
+use booking_email::BookingEmail;
 pub use brand::Brand;
-pub use due::Origin;
 pub use file::{FileTransport, FolderKind};
 pub use i18n::languages;
 pub use lettre::message::Mailbox as Sender;
 pub use oauth::parse_token_url;
+pub use plan::Origin;
+pub(crate) use plan::language_of;
 pub use queue::{MailQueue, QueueFull, QueueStatus};
-pub use render::BookingEmail;
 pub use smtp::SmtpTransport;
 pub use smtp_options::{SmtpLogin, SmtpOptions, SmtpTls, helo_name};
 pub use smtp_reply::{outage_advice, outage_reply_code};
 pub use smtp_report::{SmtpProblem, SmtpReport};
+pub(crate) use throttle::Throttle;
 
 /// A rendered email, ready to send. Its `Debug` shows only the id, because the text may hold a token.
 #[derive(Clone, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use mesto_booking::{ids::BookingId, meetings::MeetingCommand, text::Notice};
 
-use crate::{Failure, Indexed, Service, Staff, Write, bookings::booking::ShownBooking};
+use crate::{Failure, Indexed, Service, Staff, Write, bookings::shown::ShownBooking};
 
 impl Service {
     /// Approves a booking; approving it again changes nothing.
@@ -21,8 +21,11 @@ impl Service {
             booking,
             expected_version,
         };
-        self.show(self.propose(staff.actor(), write, command.into()).await?)
-            .await
+        self.show(
+            staff.actor(),
+            self.propose(staff.actor(), write, command.into()).await?,
+        )
+        .await
     }
 
     /// Declines a booking, which cancels it; declining it again changes nothing.
@@ -42,7 +45,10 @@ impl Service {
             expected_version,
             reason,
         };
-        self.show(self.propose(staff.actor(), write, command.into()).await?)
-            .await
+        self.show(
+            staff.actor(),
+            self.propose(staff.actor(), write, command.into()).await?,
+        )
+        .await
     }
 }

@@ -1,15 +1,10 @@
 //! The meetings that a member is invited to, and checking attendees in.
 
-use mesto_booking::{
-    bookings::booking::Booking,
-    ids::BookingId,
-    meetings::MeetingCommand,
-    query::{self, BookingDetails},
-};
+use mesto_booking::{bookings::booking::Booking, ids::BookingId, meetings::MeetingCommand, query};
 
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
-    bookings::booking::{Listing, ShownBooking, shown},
+    bookings::{booking::Listing, shown::ShownBooking},
 };
 
 /// A meeting as a member who is invited sees it.
@@ -44,7 +39,7 @@ impl Service {
                 page.items
                     .into_iter()
                     .filter(is_wanted)
-                    .map(|it| invitation(view, it))
+                    .map(|it| invitation(view, caller, &it))
                     .collect(),
                 page.next,
             )
@@ -77,24 +72,17 @@ impl Service {
         number: u16,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = MeetingCommand::CheckInAttendee { booking, number };
-        self.show(self.propose(staff.actor(), write, command.into()).await?)
-            .await
+        self.show(
+            staff.actor(),
+            self.propose(staff.actor(), write, command.into()).await?,
+        )
+        .await
     }
 }
 
-/// An attendee sees the title, and nothing else that is personal.
-pub(crate) fn invitation(view: &ReadView<'_>, booking: Booking) -> Invitation {
-    let organiser = query::user(view.store, booking.user).map(|it| it.name().to_owned());
-    let ShownBooking { details, status } = shown(view, booking);
-    let details = BookingDetails {
-        notice: None,
-        guest: None,
-        answers: Vec::new(),
-        attendees: Vec::new(),
-        ..details
-    };
+fn invitation(view: &ReadView<'_>, caller: &Caller, booking: &Booking) -> Invitation {
     Invitation {
-        shown: ShownBooking { details, status },
-        organiser,
+        shown: view.show(booking, caller.actor()),
+        organiser: query::user(view.store, booking.user).map(|it| it.name().to_owned()),
     }
 }

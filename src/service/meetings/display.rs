@@ -9,12 +9,11 @@ use mesto_booking::{
         MeetingCommand,
         device::{Device, DeviceAction, DeviceKind, EARLY_ENTRY_MS, MAX_BOOKED_AT_DISPLAY_MS},
     },
-    query,
+    query::{self, Reader},
     spaces::layout::{Desk, DeskKind},
     text::{Name, TimeZoneName, Title},
 };
 
-use super::public_requests::is_free;
 use crate::{
     Failure, Indexed, ReadView, Service, Write,
     bookings::{
@@ -22,7 +21,10 @@ use crate::{
         running::Running,
     },
     collation::sort_by_name,
-    spaces::schedule::Schedule,
+    spaces::{
+        occupancy::{Obstacle, Occupancy},
+        schedule::Schedule,
+    },
 };
 
 /// The most rooms of a lobby's display.
@@ -39,12 +41,24 @@ pub struct Screen {
 #[derive(Debug, Clone)]
 pub struct RoomNow {
     pub desk: Desk,
-    /// Whether it is open, in service and not blocked now.
-    pub is_in_use: bool,
+    pub state: RoomState,
     /// The running meeting and the later ones of today.
     pub meetings: Vec<Meeting>,
     /// The buttons; a lobby's display has none.
     pub actions: Vec<Action>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RoomState {
+    /// `None` is for the rest of the day.
+    Free {
+        until: Option<Instant>,
+    },
+    Taken {
+        until: Instant,
+    },
+    /// It is closed, out of service, blocked or assigned.
+    Unavailable,
 }
 
 #[derive(Debug, Clone)]
@@ -139,17 +153,27 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
         .and_then(|it| schedule.day(it))
         .map_or(view.now.plus_ms(DAY_MS), Interval::ends);
     let rest = Interval::new(view.now, midnight).map_err(|_| Failure::NotFound("day"))?;
-    let taken = query::desk_occupied(view.store, desk, rest);
-    let bookings = Vec::from_iter(
-        taken
-            .iter()
-            .filter_map(|it| query::booking(view.store, it.booking)),
-    );
+    // A meeting can go on after midnight.
+    let occupancy = Occupancy::of_desk(view, desk, rest.widened(DAY_MS));
+    let occupancy = occupancy.at(desk);
+    let taken = occupancy
+        .bookings
+        .iter()
+        .filter(|it| it.interval.overlaps(rest));
+    let bookings = Vec::from_iter(taken.filter_map(|it| query::booking(view.store, it.booking)));
     let slot = schedule.slot_at(view.now);
-    let is_in_use = space.details.open
-        && desk.active
-        && slot.is_some_and(|it| !query::is_blocked(view.store, desk, it));
-    let may_add = |slot: &Interval| rules.approval.0.is_none() && is_free(view, desk, *slot, 0);
+    let is_open = space.details.open && desk.active && slot.is_some();
+    let state = match (occupancy.taken_until(), occupancy.obstacle_at(view.now)) {
+        (Some(until), _) => RoomState::Taken { until },
+        (None, Some(Obstacle::Block | Obstacle::Assignment)) => RoomState::Unavailable,
+        (None, _) if !is_open => RoomState::Unavailable,
+        (None, _) => RoomState::Free {
+            until: occupancy.free_until().filter(|at| *at < midnight),
+        },
+    };
+    let may_add = |slot: &Interval, buffer_minutes| {
+        rules.approval.0.is_none() && occupancy.obstacle(*slot, buffer_minutes, None).is_none()
+    };
 
     let mut actions = Vec::new();
     let is_due = |it: &&Booking| {
@@ -168,7 +192,7 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
     if let Some(booking) = bookings.first().filter(|it| it.is_running(view.now)) {
         let later = schedule
             .slot_at(booking.interval.ends())
-            .filter(may_add)
+            .filter(|it| may_add(it, 0))
             .filter(|_| booking.approval.0.is_none());
         let is_allowed = |it: &Action| match command(view, display, *it) {
             Ok(DeviceAction::Extend { placement, .. }) => {
@@ -186,10 +210,10 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
                 .and_then(|it| it.early_end)
                 .map(|at| Action::End(booking.id, at)),
         );
-    } else if is_in_use && !query::is_kept_for_teams(view.store, desk) {
+    } else if is_open && !query::is_kept_for_teams(view.store, desk) {
         let slots = std::iter::successors(slot, |it| schedule.slot_at(it.ends()));
         let slots = slots
-            .take_while(|it| may_add(it) && is_free(view, desk, *it, rules.buffer_minutes))
+            .take_while(|it| may_add(it, rules.buffer_minutes))
             .zip(1u16..);
         let fits = |(it, count): &(Interval, u16)| {
             (*count == 1 || it.ends().ms_since(view.now) <= MAX_BOOKED_AT_DISPLAY_MS)
@@ -201,16 +225,15 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
         actions.extend(ends.map(|(it, _)| Action::Book(desk.id, it.ends())));
     }
     actions.retain(|_| display.settings.desks.contains(&desk.id));
+    let shows_titles = display.settings.shows_titles;
     let meeting = |it: &Booking| Meeting {
         interval: it.interval,
-        title: query::booking_info(view.store, it)
-            .title
-            .filter(|_| display.settings.shows_titles && !it.is_pending()),
+        title: view.details(it, Reader::Display { shows_titles }).title,
         is_checked_in: it.checked_in_at.is_some(),
     };
     Ok(RoomNow {
         desk: desk.clone(),
-        is_in_use,
+        state,
         meetings: bookings.iter().map(meeting).collect(),
         actions,
     })

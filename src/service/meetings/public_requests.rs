@@ -10,8 +10,8 @@ use mesto_booking::{
     bookings::info::Guest,
     ids::DeskId,
     instant::{HOUR_MS, MINUTE_MS},
-    meetings::{MeetingCommand, approval::Approval, question::Question},
-    query,
+    meetings::{MeetingCommand, question::Question},
+    query::{self, Reader},
     secret::TokenHash,
     spaces::{
         calendar::LocalDate,
@@ -27,14 +27,14 @@ use super::{
 use crate::{
     Consistency, Context, Failure, Indexed, ReadView, Service, Viewer, Write,
     bookings::{
-        booking::{ShownBooking, shown},
         placement::{place_on, space_at},
+        shown::ShownBooking,
     },
     collation::sort_by_name,
     limits::RATE_LIMITER_ENTRIES,
     mail::EmailKind,
     rate_limiter::{RateLimiter, too_many},
-    spaces::schedule::Schedule,
+    spaces::{occupancy::Occupancy, schedule::Schedule},
 };
 
 /// How long the link of a request can be confirmed.
@@ -263,10 +263,8 @@ impl Service {
             .propose_by_schedule(Actor::System, &Write::unkeyed(context), prepare)
             .await
             .decided;
-        Ok(self
-            .show(decided.map_err(discreet)?)
-            .await?
-            .map(for_requester))
+        self.show_to(Reader::Guest, decided.map_err(discreet)?)
+            .await
     }
 
     /// Cancels the booking of a link.
@@ -289,7 +287,7 @@ impl Service {
         let proposed = self
             .propose(Actor::System, &Write::unkeyed(context), command.into())
             .await?;
-        Ok(self.show(proposed).await?.map(for_requester))
+        self.show_to(Reader::Guest, proposed).await
     }
 
     /// The state of the request of a link. It changes nothing, because mail scanners follow links.
@@ -320,7 +318,7 @@ impl Service {
     ) -> Result<Option<Indexed<ShownBooking>>, Failure> {
         let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
             query::booking_of_request(view.store, request_token::hash(token))
-                .map(|it| for_requester(shown(view, it)))
+                .map(|it| view.show(&it, Reader::Guest))
         });
         let Indexed { value, index } = read.await?;
         Ok(value.map(|value| Indexed { value, index }))
@@ -366,16 +364,6 @@ fn confirmation(
     .into())
 }
 
-/// Removes what staff have added to a request, except their reason for declining it.
-fn for_requester(mut shown: ShownBooking) -> ShownBooking {
-    let details = &mut shown.details;
-    (details.title, details.attendees) = (None, Vec::new());
-    details
-        .notice
-        .take_if(|_| details.booking.approval.0 != Some(Approval::Declined));
-    shown
-}
-
 fn invalid_token() -> Failure {
     Failure::refused(Refusal::TokenInvalid, 0)
 }
@@ -400,13 +388,18 @@ fn public_room(view: &ReadView<'_>, desk: Desk, date: LocalDate) -> Result<Publi
         && schedule
             .bookable_from(date)
             .is_some_and(|it| it <= view.now);
+    let day = schedule.day(date).ok_or(Failure::NotFound("day"))?;
+    let occupancy = Occupancy::of_desk(view, &desk, day);
     let slots = schedule.slots(date).into_iter().map(|it| it.interval);
     let slots = slots.map(|slot| {
         (
             slot,
             is_offered
                 && slot.starts() >= earliest
-                && is_free(view, &desk, slot, rules.buffer_minutes),
+                && occupancy
+                    .at(&desk)
+                    .obstacle(slot, rules.buffer_minutes, None)
+                    .is_none(),
         )
     });
     Ok(PublicRoom {
@@ -414,19 +407,4 @@ fn public_room(view: &ReadView<'_>, desk: Desk, date: LocalDate) -> Result<Publi
         questions: space.details.questions().to_vec(),
         desk,
     })
-}
-
-/// Whether a person without an account could have a desk in a slot.
-pub(super) fn is_free(
-    view: &ReadView<'_>,
-    desk: &Desk,
-    slot: Interval,
-    buffer_minutes: u16,
-) -> bool {
-    let around = slot.widened(u64::from(buffer_minutes) * MINUTE_MS);
-    !desk.is_reserved(None, slot)
-        && !query::desk_occupied(view.store, desk, around)
-            .iter()
-            .any(|it| it.hinders(slot, buffer_minutes))
-        && !query::is_blocked(view.store, desk, slot)
 }

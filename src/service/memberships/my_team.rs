@@ -12,7 +12,7 @@ use mesto_booking::{
         team::{Team, TeamInvitation},
         terms::team_grant,
     },
-    query::{self, BookingDetails},
+    query,
     statistics::Month,
     text::{Email, Name},
 };
@@ -25,11 +25,8 @@ use super::{
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
-    accounts::user_list::user_named,
-    bookings::booking::{ShownBooking, shown},
-    collation::sort_by_name,
-    rate_limiter::too_many,
-    write::outcome,
+    accounts::user_list::user_named, bookings::shown::ShownBooking, collation::sort_by_name,
+    rate_limiter::too_many, write::outcome,
 };
 
 /// The caller's team in one month.
@@ -115,7 +112,7 @@ impl Service {
         })
     }
 
-    /// The bookings of the caller's team in a month, by start, without titles and guests' names. Only for a manager.
+    /// The bookings of the caller's team in a month, by start. Only for a manager.
     #[crate::boxed]
     pub async fn team_bookings(
         &self,
@@ -136,14 +133,7 @@ impl Service {
         for user in users {
             self.read_local(|view| {
                 for booking in bookings_since_joining(view, &user, month) {
-                    let mut shown = shown(view, booking);
-                    shown.details = BookingDetails {
-                        title: None,
-                        guest: None,
-                        notice: None,
-                        ..shown.details
-                    };
-                    value.push((user.clone(), shown));
+                    value.push((user.clone(), view.show(&booking, caller.actor())));
                 }
             })?;
             tokio::task::yield_now().await;

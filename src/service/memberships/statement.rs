@@ -28,11 +28,8 @@ use super::{
     usage::{USERS_PER_VIEW, Used},
 };
 use crate::{
-    Admin, Consistency, Failure, Indexed, ReadView, Service,
-    accounts::user_list::user_named,
-    bookings::booking::{ShownBooking, shown},
-    collation::sort_by_name,
-    spaces::local_time::LocalTime,
+    Admin, Consistency, Failure, Indexed, ReadView, Service, accounts::user_list::user_named,
+    bookings::shown::ShownBooking, collation::sort_by_name, spaces::local_time::LocalTime,
 };
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -131,7 +128,8 @@ impl Service {
         let mut outside_guests = BTreeMap::<_, Used>::new();
         let visit = |view: &ReadView<'_>, booking: &Booking, month| {
             if booking.has_no_host() && !booking.is_pending() {
-                let guest = query::booking_info(view.store, booking)
+                let guest = view
+                    .details(booking, admin.actor())
                     .guest
                     .map(|it| it.person);
                 let key = guest.map(|it| {
@@ -218,7 +216,10 @@ impl Service {
             Some(MemberBookings {
                 month,
                 days: charged_days(view.store, user.id, month),
-                bookings: bookings.into_iter().map(|it| shown(view, it)).collect(),
+                bookings: bookings
+                    .into_iter()
+                    .map(|it| view.show(&it, admin.actor()))
+                    .collect(),
                 statement: member_statement(view, user, month, used, &mut Names::default()),
             })
         });

@@ -12,9 +12,8 @@ use mesto_booking::{
 use mesto_booking::{memberships::terms::team_grant, statistics::Month};
 
 use crate::{
-    Admin, Consistency, Failure, Indexed, ReadView, Service,
-    accounts::user_list::user_named,
-    bookings::{booking::shown, booking_list::Listed},
+    Admin, Consistency, Failure, Indexed, ReadView, Service, accounts::user_list::user_named,
+    bookings::booking_list::Listed,
 };
 
 /// The filter and cursor of a list of audit records.
@@ -94,7 +93,7 @@ impl Service {
         consistency: Consistency,
         wanted: &AuditQuery,
     ) -> Result<Indexed<Page<ShownRecord, Place>>, Failure> {
-        let indexed = self.read_as_admin_at(admin, consistency, |view| list(view, wanted));
+        let indexed = self.read_as_admin_at(admin, consistency, |view| list(view, admin, wanted));
         indexed.await?.transpose()
     }
 
@@ -128,7 +127,11 @@ impl Service {
     }
 }
 
-fn list(view: &ReadView<'_>, wanted: &AuditQuery) -> Result<Page<ShownRecord, Place>, Failure> {
+fn list(
+    view: &ReadView<'_>,
+    admin: &Admin,
+    wanted: &AuditQuery,
+) -> Result<Page<ShownRecord, Place>, Failure> {
     let space = match &wanted.space {
         None => None,
         Some(name) => {
@@ -216,7 +219,7 @@ fn list(view: &ReadView<'_>, wanted: &AuditQuery) -> Result<Page<ShownRecord, Pl
         ShownRecord {
             booking: booking.map(|booking| Listed {
                 user: query::user(view.store, booking.user),
-                shown: shown(view, booking),
+                shown: view.show(&booking, admin.actor()),
             }),
             plan_or_team,
             user,

@@ -11,9 +11,9 @@ use std::{
 
 use mesto_booking::{
     Instant, Interval,
-    ids::{BlockId, BookingId, DeskId, HallId, SpaceId, ZoneId},
+    ids::{HallId, ZoneId},
     instant::MINUTE_MS,
-    query::{self, Blocked, Taken},
+    query,
     spaces::{
         calendar::{DAY_MINUTES, LocalDate},
         layout::{Desk, DeskKind, Hall, Space},
@@ -25,6 +25,7 @@ use quick_cache::{Weighter, sync::Cache};
 use super::{
     layout::WholeSpace,
     names::{halls_named, zones_named},
+    occupancy::Occupancy,
     schedule::{Schedule, Slot},
 };
 use crate::{
@@ -232,7 +233,7 @@ impl Weighter<CacheKey, Cached> for Cost {
 pub(crate) struct Variant {
     /// The slots for which its desks can be booked.
     pub(crate) slots: BTreeSet<Slot>,
-    buffer_minutes: u16,
+    pub(crate) buffer_minutes: u16,
     /// When a booking for the date can first be made.
     pub(crate) bookable_from: Option<Instant>,
     /// How long before its start it must be made.
@@ -241,49 +242,7 @@ pub(crate) struct Variant {
     pub(crate) offers_running: bool,
 }
 
-/// The bookings and blocks on a desk's sheets around a day.
-pub(crate) struct Sheets<'a> {
-    /// When it is taken, in order; these never overlap.
-    pub(crate) bookings: &'a [Taken],
-    /// When it is blocked.
-    pub(crate) blocks: &'a [Blocked],
-}
-
-/// Whether a desk's slot is free, or why it is unavailable.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum SlotState {
-    Free,
-    /// The desk's zone has no such slot.
-    NotOffered,
-    /// The desk is blocked.
-    Blocked(BlockId),
-    /// The desk is booked, or the slot is within another booking's buffer.
-    Taken(BookingId),
-}
-
 impl Variant {
-    /// Returns the state of a desk's slot. If several reasons make it unavailable, the first wins.
-    pub(crate) fn slot_state(&self, sheets: &Sheets<'_>, slot: &Slot) -> SlotState {
-        if !self.slots.contains(slot) {
-            return SlotState::NotOffered;
-        }
-        let mut blocks = sheets.blocks.iter();
-        if let Some(blocked) = blocks.find(|blocked| blocked.interval.overlaps(slot.interval)) {
-            return SlotState::Blocked(blocked.block);
-        }
-        // A booking in the slot takes precedence over one whose buffer reaches into it.
-        let in_the_way = |buffer_minutes| {
-            let around = slot.interval.widened(u64::from(buffer_minutes) * MINUTE_MS);
-            let is_over = |taken: &Taken| taken.interval.ends() <= around.starts();
-            let next = sheets
-                .bookings
-                .get(sheets.bookings.partition_point(is_over));
-            next.filter(|taken| taken.hinders(slot.interval, buffer_minutes))
-        };
-        let taken = in_the_way(0).or_else(|| in_the_way(self.buffer_minutes));
-        taken.map_or(SlotState::Free, |taken| SlotState::Taken(taken.booking))
-    }
-
     /// How far around a slot bookings count.
     pub(crate) fn buffer_ms(&self) -> u64 {
         u64::from(self.buffer_minutes) * MINUTE_MS
@@ -340,7 +299,13 @@ fn free(
     let buffers = desks.iter().map(|(_, desk)| of_desk(desk).buffer_ms());
     let buffer_ms = buffers.max().unwrap_or(0);
     let around = span(&slots).map(|span| span.widened(buffer_ms));
-    let blocked = blocks_in_force(view, space.id);
+    let ids = desks.iter().map(|(_, desk)| desk.id);
+    let taken = around
+        .zip(ids.clone().min().zip(ids.max()))
+        .map(|(around, (first, last))| {
+            query::occupied_among(view.store, space.id, &(first..=last), around)
+        });
+    let occupancy = Occupancy::with(view, space.id, taken.unwrap_or_default());
     let validity = Validity {
         space: space.id,
         is_private: space.is_private(),
@@ -350,33 +315,42 @@ fn free(
         until: slots
             .iter()
             .flat_map(|slot| [slot.interval.starts(), slot.interval.ends()])
-            .chain(blocked.values().flatten().map(|it| it.interval.ends()))
+            .chain(
+                occupancy
+                    .blocked
+                    .values()
+                    .flatten()
+                    .map(|it| it.interval.ends()),
+            )
+            .chain(
+                desks
+                    .iter()
+                    .flat_map(|(_, it)| it.releases())
+                    .map(|it| it.starts()),
+            )
             .filter(|edge| *edge > view.now)
             .min(),
     };
-    let free = match around {
-        Some(around) if space.details.open => free_desks(
-            view,
-            (space.id, &blocked),
-            &desks,
-            (&slots, around),
-            of_desk,
-        ),
-        _ => Vec::new(),
-    };
+    let with_free_slots = desks
+        .iter()
+        .filter(|_| space.details.open)
+        .map(|(place, desk)| {
+            let (variant, occupancy) = (of_desk(desk), occupancy.at(desk));
+            let is_free = |slot: &Slot| {
+                variant.slots.contains(slot)
+                    && occupancy
+                        .obstacle(slot.interval, variant.buffer_minutes, None)
+                        .is_none()
+            };
+            let mut numbers = Vec::with_capacity(slots.len());
+            numbers.extend((0..slots.len()).filter(|it| is_free(&slots[*it])));
+            FreeDesk {
+                place: *place,
+                slots: numbers,
+            }
+        });
+    let free = with_free_slots.filter(|it| !it.slots.is_empty()).collect();
     Ok((Availability { whole, slots, free }, validity))
-}
-
-/// The blocks that keep the desks of a space from being booked.
-pub(crate) fn blocks_in_force(
-    view: &ReadView<'_>,
-    space: SpaceId,
-) -> BTreeMap<DeskId, Vec<Blocked>> {
-    let mut blocked = query::blocked(view.store, space);
-    for sheet in blocked.values_mut() {
-        sheet.retain(|it| it.is_in_force(view.now, view.format));
-    }
-    blocked
 }
 
 /// From when to when there are slots.
@@ -401,38 +375,4 @@ pub(crate) fn variant(
         notice_ms: u64::from(space.details.rules.minimum_notice_minutes) * MINUTE_MS,
         offers_running: space.details.rules.offers_running_slot(),
     })
-}
-
-fn free_desks<'a>(
-    view: &ReadView<'_>,
-    (space, blocked): (SpaceId, &BTreeMap<DeskId, Vec<Blocked>>),
-    desks: &[((usize, usize), &Desk)],
-    (slots, around): (&[Slot], Interval),
-    of_desk: impl Fn(&Desk) -> &'a Variant,
-) -> Vec<FreeDesk> {
-    let ids = desks.iter().map(|(_, desk)| desk.id);
-    let Some((first, last)) = ids.clone().min().zip(ids.max()) else {
-        return Vec::new();
-    };
-    let taken = query::occupied_among(view.store, space, &(first..=last), around);
-    let with_free = desks.iter().map(|(place, desk)| {
-        let sheets = Sheets {
-            bookings: taken.get(&desk.id).map_or(&[][..], Vec::as_slice),
-            blocks: blocked.get(&desk.id).map_or(&[][..], Vec::as_slice),
-        };
-        let variant = of_desk(desk);
-        let free = slots
-            .iter()
-            .enumerate()
-            .filter(|(_, slot)| variant.slot_state(&sheets, slot) == SlotState::Free)
-            .filter(|(_, slot)| !desk.is_reserved(None, slot.interval))
-            .map(|(number, _)| number);
-        let mut numbers = Vec::with_capacity(slots.len());
-        numbers.extend(free);
-        FreeDesk {
-            place: *place,
-            slots: numbers,
-        }
-    });
-    with_free.filter(|free| !free.slots.is_empty()).collect()
 }

@@ -16,16 +16,17 @@ use mesto_booking::{
     query::{self, Blocked},
     spaces::{
         calendar::LocalDate,
-        layout::{Desk, Hall, MAX_BUFFER_MINUTES, Space},
+        layout::{Desk, Hall, Space},
     },
     text::Reason,
 };
 
 use super::{
-    availability::{Sheets, SlotState, Variant, span, variant},
+    availability::{Variant, span, variant},
     grids::Grids,
     layout::WholeSpace,
     local_time::LocalTime,
+    occupancy::{Obstacle, Occupancy},
     schedule::{Schedule, Slot},
 };
 use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service, collation::sorted_by_name};
@@ -381,12 +382,10 @@ fn cells(
             halls_outside_plan: BTreeSet::new(),
         });
     };
-    let around = span.widened(u64::from(MAX_BUFFER_MINUTES) * MINUTE_MS);
-    let mut taken = query::occupied(view.store, space.id, around);
-    for row in taken.values_mut() {
+    let mut occupancy = Occupancy::of_space(view, space.id, span);
+    for row in occupancy.taken.values_mut() {
         row.retain(|taken| Some(taken.booking) != moving);
     }
-    let blocked = super::availability::blocks_in_force(view, space.id);
     let mine: BTreeSet<BookingId> = view
         .caller
         .iter()
@@ -406,41 +405,34 @@ fn cells(
     let outside = desks.iter().filter(|desk| !is_in_plan(desk));
     let halls_outside_plan = outside.map(|desk| desk.hall).collect();
     let rows = desks.into_iter().map(|desk| {
-        let sheets = Sheets {
-            bookings: taken.get(&desk.id).map_or(&[][..], Vec::as_slice),
-            blocks: blocked.get(&desk.id).map_or(&[][..], Vec::as_slice),
-        };
+        let occupancy = occupancy.at(&desk);
         let (variant, _) = of_zone(desk.zone);
         let is_walk_in = |slot: &Slot| {
             (always_running || variant.offers_running) && slot.interval.contains(view.now)
         };
         let is_in_plan = is_in_plan(&desk);
-        let cell = |slot: &Slot| match variant.slot_state(&sheets, slot) {
-            SlotState::NotOffered => Cell::Closed,
-            SlotState::Taken(booking)
-                if mine.contains(&booking) && sits(&sheets, booking, slot) =>
-            {
-                Cell::Mine(booking)
-            }
-            _ if slot.interval.starts() <= view.now && !is_walk_in(slot) => Cell::Over,
-            _ if variant.bookable_from.is_none_or(|from| from > view.now) => Cell::Closed,
-            _ if slot.interval.starts().ms_since(view.now) < variant.notice_ms
-                && !is_walk_in(slot) =>
-            {
-                Cell::Over
-            }
-            _ if !desk.active || !space.details.open || !is_in_plan => Cell::Blocked,
-            SlotState::Blocked(_) => Cell::Blocked,
-            SlotState::Taken(_) => Cell::Taken,
-            SlotState::Free if desk.is_reserved(viewer, slot.interval) => Cell::Taken,
-            SlotState::Free => Cell::Free,
-        };
+        let cell =
+            |slot: &Slot| match occupancy.obstacle(slot.interval, variant.buffer_minutes, viewer) {
+                _ if !variant.slots.contains(slot) => Cell::Closed,
+                Some(Obstacle::Booking(booking)) if mine.contains(&booking) => Cell::Mine(booking),
+                _ if slot.interval.starts() <= view.now && !is_walk_in(slot) => Cell::Over,
+                _ if variant.bookable_from.is_none_or(|from| from > view.now) => Cell::Closed,
+                _ if slot.interval.starts().ms_since(view.now) < variant.notice_ms
+                    && !is_walk_in(slot) =>
+                {
+                    Cell::Over
+                }
+                _ if !desk.active || !space.details.open || !is_in_plan => Cell::Blocked,
+                Some(Obstacle::Block) => Cell::Blocked,
+                Some(Obstacle::Booking(_) | Obstacle::Buffer | Obstacle::Assignment) => Cell::Taken,
+                None => Cell::Free,
+            };
         let row = slots.iter().map(cell).collect();
         (desk, row)
     });
     let rows = rows.collect();
     let blocks = match view.caller {
-        Some(_) => reasons(view, space.id, span, &blocked),
+        Some(_) => reasons(view, space.id, span, &occupancy.blocked),
         None => Vec::new(),
     };
     Ok(Cells {
@@ -470,10 +462,4 @@ fn reasons(
         }
     }
     found
-}
-
-/// Whether a booking covers the slot, and not only its buffer reaches there.
-fn sits(sheets: &Sheets<'_>, booking: BookingId, slot: &Slot) -> bool {
-    let mut bookings = sheets.bookings.iter();
-    bookings.any(|taken| taken.booking == booking && taken.interval.overlaps(slot.interval))
 }

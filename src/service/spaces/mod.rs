@@ -9,6 +9,7 @@ pub mod grids;
 pub mod layout;
 pub mod local_time;
 pub(crate) mod names;
+pub(crate) mod occupancy;
 pub mod people;
 mod recount;
 pub mod removal;

@@ -242,7 +242,10 @@ pub(super) async fn undo(world: &mut World) -> Checked {
     };
     let before = world
         .app
-        .look(|store| query::booking_details(store, old.clone()));
+        .look(|store| {
+            query::booking_details(store, old.clone(), mesto_booking::Actor::Operator.into())
+        })
+        .expect("its desk");
     let write = Write::unkeyed(&Context::new("undo"));
     let restored = service.restore_booking(&caller, &write, &before).await;
     world

@@ -165,7 +165,12 @@ fn bookings(app: &Fixture) -> BTreeSet<String> {
                 .map(|email| email.to_string());
             let (desk, info) = (
                 query::desk(store, booking.desk).expect("a desk"),
-                query::booking_info(store, booking),
+                query::booking_details(
+                    store,
+                    booking.clone(),
+                    mesto_booking::Actor::Operator.into(),
+                )
+                .expect("its desk"),
             );
             let guest = info.guest.map(|guest| guest.person.name);
             format!(

@@ -9,7 +9,10 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    bookings::booking::{DetailsEdit, Move, NewBooking, ShownBooking},
+    bookings::{
+        booking::{DetailsEdit, Move, NewBooking},
+        shown::ShownBooking,
+    },
     meetings::questions::{GivenAnswers, to_json},
 };
 use serde::{Deserialize, Serialize};

@@ -161,7 +161,7 @@ impl Entry<'_> {
             interval,
             checked_in_at: None,
             hold: None,
-            ..admitted.place(old.clone())
+            ..admitted.place(&old)
         };
         let only_shrinks = only_shrinks(&old, desk, interval);
         if format::judges_changes_on_what_they_add(self.stamp.format) {
@@ -212,14 +212,14 @@ impl Entry<'_> {
 
 impl Admitted {
     /// A booking with the fields that follow from this desk's zone and this placement.
-    pub(in crate::apply) fn place(&self, booking: Booking) -> Booking {
+    pub(in crate::apply) fn place(&self, booking: &Booking) -> Booking {
         Booking {
             slots: self.slots,
             zone: self.desk.zone,
             kind: self.desk.kind,
             local: self.placement.local,
             check_in: self.check_in,
-            ..booking
+            ..booking.clone()
         }
     }
 }

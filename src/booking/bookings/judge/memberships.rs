@@ -180,12 +180,10 @@ impl Case<'_> {
         Verdict::Satisfied
     }
 
-    /// Time that has passed is nobody's to keep, so past bookings can be imported.
     pub(super) fn not_assigned(&self) -> Verdict {
-        let ahead = |part: Interval| Interval::new(part.starts().max(self.now), part.ends()).ok();
         let user = Some(self.host().unwrap_or(self.candidate.user));
-        let mut added = self.added_time().filter_map(ahead);
-        let is_reserved = added.any(|part| self.desk.is_reserved(user, part));
+        let mut added = self.added_time();
+        let is_reserved = added.any(|part| self.desk.is_reserved_from(self.now, user, part));
         kept(!is_reserved || self.only_shrinks(), || {
             Refusal::DeskAssigned
         })

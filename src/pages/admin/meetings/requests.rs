@@ -13,8 +13,8 @@ use mesto_booking::{
 use mesto_service::{
     Failure, Indexed, Staff, Write,
     bookings::{
-        booking::ShownBooking,
         booking_list::{BookingList, Listed, Next, Order},
+        shown::ShownBooking,
     },
 };
 

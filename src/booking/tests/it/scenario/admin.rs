@@ -237,7 +237,12 @@ impl Story {
     /// Returns the notice that a bulk cancel gave to the booking's user.
     pub(crate) fn notice(&self, booking: &str) -> String {
         let booking = query::booking(&self.world.store, self.booking(booking)).unwrap();
-        let details = query::booking_details(&self.world.store, booking);
+        let details = query::booking_details(
+            &self.world.store,
+            booking,
+            mesto_booking::Actor::Operator.into(),
+        )
+        .unwrap();
         details
             .notice
             .map_or("nothing".to_owned(), |notice| notice.to_string())

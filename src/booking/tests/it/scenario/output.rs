@@ -493,7 +493,12 @@ impl Story {
             BookingStatus::Past => "past",
             BookingStatus::Cancelled => "cancelled",
         };
-        let details = query::booking_details(&self.world.store, booking.clone());
+        let details = query::booking_details(
+            &self.world.store,
+            booking.clone(),
+            mesto_booking::Actor::Operator.into(),
+        )
+        .unwrap();
         let shown = |what: &str, at: Option<Instant>| {
             at.map_or(String::new(), |at| format!(" {what} {}", show_time(at)))
         };

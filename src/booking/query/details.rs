@@ -1,0 +1,159 @@
+//! What a reader may see of a booking. Its texts leave the domain only through [`booking_details`].
+
+use crate::{
+    accounts::unproven::is_stranger,
+    authorization::authority,
+    bookings::{
+        booking::Booking,
+        info::{BookingInfo, StoredGuest},
+    },
+    command::Actor,
+    ids::index_of,
+    keys,
+    meetings::{
+        approval::Approval,
+        attendee::{Attendance, Attendee},
+        question::Answer,
+    },
+    store::Store,
+    text::{Label, Notice, TimeZoneName, Title},
+};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reader {
+    /// An account or the operator, with the rights that it has in this state.
+    Account(Actor),
+    /// The same, reading the reply to its own command at this log index. The reply may be an old one.
+    Proposer {
+        actor: Actor,
+        index: u64,
+    },
+    /// The booking's guest, or the person who has requested it.
+    Guest,
+    Display {
+        shows_titles: bool,
+    },
+    /// An attendee without an account.
+    Outsider,
+}
+
+impl From<Actor> for Reader {
+    fn from(actor: Actor) -> Self {
+        Self::Account(actor)
+    }
+}
+
+/// A reader's relation to one booking.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Audience {
+    /// Its user, staff of its space, or whoever has just made it.
+    Holder,
+    /// An invited member, or a display that shows titles.
+    Attendee,
+    Guest,
+    /// Any other account, such as a team's manager or a group's organiser.
+    Colleague,
+    Outsider,
+}
+
+/// A booking with as much as one reader may see of it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct BookingDetails {
+    pub booking: Booking,
+    /// The desk's current label.
+    pub desk_label: Label,
+    /// The space's time zone today.
+    pub time_zone: TimeZoneName,
+    /// The reason for its cancellation, or the notice of the bulk cancel that cancelled it.
+    pub notice: Option<Notice>,
+    pub title: Option<Title>,
+    /// `None` also where the guest's data has been erased.
+    pub guest: Option<StoredGuest>,
+    pub answers: Vec<Answer>,
+    /// Those who are invited or have declined.
+    pub attendees: Vec<Attendee>,
+}
+
+/// A booking as `reader` may see it now. The booking may be newer than the state: `None` if the state lacks its desk.
+#[must_use]
+pub fn booking_details(
+    store: &dyn Store,
+    booking: Booking,
+    reader: Reader,
+) -> Option<BookingDetails> {
+    use Audience::{Attendee, Colleague, Guest, Holder};
+    let desk = super::desk(store, booking.desk)?;
+    let space = keys::space::get_shared(store, booking.space)?;
+    // No `..`: a new field does not compile until it has an audience here.
+    let BookingInfo {
+        title,
+        guest,
+        reason,
+        answers,
+        request_token,
+    } = keys::booking_info::get(store, &booking);
+    let mut attendees = super::attendees(store, &booking);
+    let bulk_notice =
+        (booking.cancelled_at).and_then(|_| keys::notice::get(store, booking.index, booking.id));
+    let has_text = booking.info.0.is_some() || bulk_notice.is_some();
+    let audience = has_text.then(|| reader.audience(store, &booking, &attendees));
+    let is = |wanted| audience == Some(wanted);
+    // Staff write the reason for declining.
+    let sees_reason = is(Holder) || is(Guest) && booking.approval.0 == Some(Approval::Declined);
+    let sees_answers = is(Holder) || is(Guest) && request_token.0.is_some();
+    attendees.retain(|it| is(Holder) && it.state != Attendance::Removed);
+    Some(BookingDetails {
+        title: title.filter(|_| is(Holder) || is(Attendee)),
+        guest: guest.filter(|_| is(Holder) || is(Guest)),
+        notice: (reason.filter(|_| sees_reason))
+            .or(bulk_notice.filter(|_| is(Holder) || is(Colleague))),
+        answers: answers.0.filter(|_| sees_answers).unwrap_or_default(),
+        attendees,
+        booking,
+        desk_label: desk.label,
+        time_zone: space.details.time_zone.clone(),
+    })
+}
+
+impl Reader {
+    fn audience(self, store: &dyn Store, booking: &Booking, attendees: &[Attendee]) -> Audience {
+        match self {
+            Self::Account(actor) => of_account(store, actor, booking, attendees),
+            Self::Proposer { actor, index } => match super::booking(store, booking.id) {
+                Some(now) if now.version == 1 && index_of(now.id.number()) == index => {
+                    Audience::Holder
+                }
+                now => of_account(store, actor, now.as_ref().unwrap_or(booking), attendees),
+            },
+            Self::Guest => Audience::Guest,
+            Self::Display { shows_titles } if shows_titles && !booking.is_pending() => {
+                Audience::Attendee
+            }
+            Self::Display { .. } | Self::Outsider => Audience::Outsider,
+        }
+    }
+}
+
+fn of_account(
+    store: &dyn Store,
+    actor: Actor,
+    booking: &Booking,
+    attendees: &[Attendee],
+) -> Audience {
+    // A suspended member is still emailed about their own bookings.
+    if actor == Actor::Member(booking.user)
+        || authority(store, actor).is_ok_and(|it| it.manages(booking.space))
+    {
+        return Audience::Holder;
+    }
+    let invited = attendees.iter().filter(|it| it.is_invited());
+    let own = invited
+        .filter_map(|it| it.user)
+        .find(|it| actor == Actor::Member(*it));
+    // The invitation was meant for the owner of the address.
+    match own.and_then(|it| super::user(store, it)) {
+        Some(user) if !is_stranger(store, &user) => Audience::Attendee,
+        _ => Audience::Colleague,
+    }
+}

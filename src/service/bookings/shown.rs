@@ -1,0 +1,85 @@
+//! Bookings as a reader gets them, from a read or from the reply to a command. The domain [decides](query::booking_details) what
+//! each reader sees.
+
+use mesto_booking::{
+    Actor,
+    bookings::booking::{Booking, BookingStatus},
+    query::{self, BookingDetails, Reader},
+};
+
+use crate::{Failure, Indexed, Proposed, ReadView, Service, failure::unexpected, write::outcome};
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ShownBooking {
+    pub details: BookingDetails,
+    /// Its status now.
+    pub status: BookingStatus,
+}
+
+impl ReadView<'_> {
+    /// A booking of this state.
+    pub(crate) fn details(&self, booking: &Booking, reader: impl Into<Reader>) -> BookingDetails {
+        let details = query::booking_details(self.store, booking.clone(), reader.into());
+        details.expect("a booked desk and its space are never deleted")
+    }
+
+    pub(crate) fn show(&self, booking: &Booking, reader: impl Into<Reader>) -> ShownBooking {
+        ShownBooking {
+            status: booking.status(self.now),
+            details: self.details(booking, reader),
+        }
+    }
+}
+
+impl Service {
+    /// The booking that `actor`'s command came to.
+    pub(crate) async fn show(
+        &self,
+        actor: Actor,
+        proposed: Proposed,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let index = proposed.index;
+        self.show_to(Reader::Proposer { actor, index }, proposed)
+            .await
+    }
+
+    pub(crate) async fn show_to(
+        &self,
+        reader: Reader,
+        proposed: Proposed,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let Indexed { value, index } = outcome!(proposed, Booking)?;
+        let mut shown = self.show_all(&[value], reader, index).await?;
+        let value = shown.pop().ok_or_else(unexpected)?;
+        Ok(Indexed { value, index })
+    }
+
+    /// The bookings of the reply at `index`. Desks and spaces are never removed, so this node's state will do, unless it is too old to
+    /// have them.
+    pub(super) async fn show_all(
+        &self,
+        bookings: &[Booking],
+        reader: Reader,
+        index: u64,
+    ) -> Result<Vec<ShownBooking>, Failure> {
+        let known = |view: &ReadView<'_>| {
+            let show = |booking: &Booking| {
+                let details = query::booking_details(view.store, booking.clone(), reader)?;
+                let status = booking.status(view.now);
+                Some(ShownBooking { details, status })
+            };
+            bookings.iter().map(show).collect::<Option<Vec<_>>>()
+        };
+        let read = || self.read_local(known).map_err(Failure::after);
+        // A text is not in the reply, so this node must have the entry itself.
+        if bookings.iter().all(|it| it.info.0.is_none())
+            && let Some(all) = read()?.value
+        {
+            return Ok(all);
+        }
+        let reached = self.replica.wait_applied(index, self.read_deadline());
+        reached.await.map_err(|late| Failure::from(late).after())?;
+        let missing = || Failure::Internal("a booking's desk is not there").after();
+        read()?.value.ok_or_else(missing)
+    }
+}

@@ -1,0 +1,108 @@
+//! What the ledger holds after the mail cursor, so that the mailer can merge emails and take turns between accounts.
+//!
+//! It lives in the leader's memory. Losing it costs at most a few emails that could have been merged.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use mesto_booking::{
+    Actor,
+    ids::{EmailId, UserId},
+    ledger::{Event, EventKind},
+    mail::{Thread, Topic},
+};
+use tokio::time::Instant;
+
+/// How long the email about a change waits for the next change.
+const MERGE_TIME: Duration = Duration::from_secs(1);
+/// The most threads that are remembered.
+const THREADS_MAX: usize = 100_000;
+
+#[derive(Debug, Default)]
+pub(super) struct Backlog {
+    /// The ledger has been read up to here.
+    pub(super) end: u64,
+    latest: BTreeMap<Thread, Latest>,
+    /// The last email of each of the two accounts that caused one most recently. `None` stands for the cluster.
+    last_causes: [(Option<UserId>, u64); 2],
+}
+
+#[derive(Debug, Clone, Copy)]
+struct Latest {
+    email: EmailId,
+    seen_at: Instant,
+}
+
+impl Backlog {
+    /// Takes the next record of the ledger.
+    pub(super) fn push(&mut self, event: &Event) {
+        let email = EmailId::assigned(event.index, event.ordinal);
+        self.end = email.number() + 1;
+        match Thread::of(&event.kind) {
+            Some(thread) => {
+                let seen_at = Instant::now();
+                self.latest.insert(thread, Latest { email, seen_at });
+            }
+            None if may_cause_email(&event.kind) => {}
+            None => return,
+        }
+        let cause = cause_of(event);
+        if self.last_causes[0].0 != cause {
+            self.last_causes[1] = self.last_causes[0];
+        }
+        self.last_causes[0] = (cause, email.number());
+    }
+
+    /// Forgets what lies before `position`. Returns whether there is room for more.
+    pub(super) fn trim(&mut self, position: u64) -> bool {
+        if position >= self.end {
+            self.latest.clear();
+            self.end = position;
+        } else if self.latest.len() >= THREADS_MAX {
+            self.latest.retain(|_, it| it.email.number() >= position);
+        }
+        self.latest.len() < THREADS_MAX
+    }
+
+    /// The last email of the same thread, if it comes after this event's.
+    pub(super) fn successor(&self, event: &Event) -> Option<EmailId> {
+        let latest = self.latest.get(&Thread::of(&event.kind)?)?.email;
+        (latest > EmailId::assigned(event.index, event.ordinal)).then_some(latest)
+    }
+
+    /// Whether the event is a change so recent that another may follow.
+    pub(super) fn is_fresh_change(&self, event: &Event) -> bool {
+        Thread::of(&event.kind)
+            .filter(|thread| thread.topic == Topic::Changed)
+            .and_then(|thread| self.latest.get(&thread))
+            .is_some_and(|it| it.seen_at.elapsed() < MERGE_TIME)
+    }
+
+    /// Whether somebody else has caused an email after this event.
+    pub(super) fn has_others_after(&self, event: &Event) -> bool {
+        let number = EmailId::assigned(event.index, event.ordinal).number();
+        let mut causes = self.last_causes.iter();
+        causes.any(|&(cause, last)| cause != cause_of(event) && last > number)
+    }
+}
+
+pub(super) fn cause_of(event: &Event) -> Option<UserId> {
+    match event.actor {
+        Actor::Member(user) => Some(user),
+        Actor::Operator | Actor::System => None,
+    }
+}
+
+/// Whether an event that belongs to no thread may cause an email.
+fn may_cause_email(kind: &EventKind) -> bool {
+    use mesto_booking::accounts::identity::Identity;
+    matches!(
+        kind,
+        EventKind::Identity(
+            Identity::Invited { .. }
+                | Identity::TeamInvitationMade { .. }
+                | Identity::PassGiven { .. }
+        ) | EventKind::StaffEmailDue { .. }
+            | EventKind::AttendeeArrived { .. }
+            | EventKind::VisitorArrived { .. }
+    )
+}

@@ -1,0 +1,161 @@
+//! The plan for emails: who is told of a ledger record, and with which kind of email.
+
+use mesto_booking::{
+    Actor,
+    accounts::account::Role,
+    ids::{EmailId, UserId},
+    ledger::Event,
+    mail::{invitee, notification_of_any_age},
+    query,
+    settings::Language,
+    text,
+};
+
+use super::{BookingEmail, Email, EmailKind, TokenEmail, backlog::cause_of, link_email::LinkEmail};
+use crate::{Context, Failure, ReadView, Service, accounts::sessions::Secret};
+
+/// The origin that emails state.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Origin {
+    /// The sender's address.
+    pub sender: String,
+    /// The base of links.
+    pub public_url: String,
+}
+
+/// An email that a ledger record calls for.
+#[derive(Debug, Clone)]
+pub(super) struct Delivery {
+    pub(super) id: EmailId,
+    pub(super) event: Event,
+    pub(super) to: Recipient,
+    /// The account that caused it, unless that is the recipient's own.
+    pub(super) from: Option<Cause>,
+    pub(super) content: Content,
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Cause {
+    pub(super) user: UserId,
+    pub(super) is_verified: bool,
+}
+
+#[derive(Debug, Clone)]
+pub(super) struct Recipient {
+    /// Their account, or else that of the member who named the address.
+    pub(super) user: UserId,
+    pub(super) address: text::Email,
+    /// If not, the address may be a stranger's.
+    pub(super) is_verified: bool,
+}
+
+#[derive(Debug, Clone)]
+pub(super) enum Content {
+    /// It is written when it is sent, from the state at that time.
+    Booking,
+    /// Its token is issued when it is sent, because the ledger holds no secret.
+    Invitation,
+    Link(Box<LinkEmail>),
+}
+
+/// The email that an event calls for in this state.
+pub(super) fn plan(view: &ReadView<'_>, event: &Event) -> Option<Delivery> {
+    let (to, content) = if let Some(it) = notification_of_any_age(view.store, event, view.now) {
+        (Recipient::of(view, &it), Content::Booking)
+    } else if let Some((to, email)) = LinkEmail::of(view, event) {
+        (to, Content::Link(Box::new(email)))
+    } else {
+        let user = invitee(view.store, event)?;
+        let to = Recipient {
+            user: user.id,
+            address: user.email?,
+            is_verified: false,
+        };
+        (to, Content::Invitation)
+    };
+    let from = cause_of(event)
+        .and_then(|user| query::user(view.store, user))
+        .filter(|it| it.email.as_ref() != Some(&to.address))
+        .map(|it| Cause {
+            user: it.id,
+            is_verified: it.email_verified_at.is_some() || it.role != Role::Member,
+        });
+    Some(Delivery {
+        from,
+        id: EmailId::assigned(event.index, event.ordinal),
+        event: event.clone(),
+        to,
+        content,
+    })
+}
+
+impl Recipient {
+    pub(super) fn of(
+        view: &ReadView<'_>,
+        notification: &mesto_booking::mail::Notification,
+    ) -> Self {
+        let account =
+            query::user(view.store, notification.user).filter(|_| notification.has_account);
+        Self {
+            user: notification.user,
+            address: notification.address.clone(),
+            is_verified: account.is_some_and(|it| it.email_verified_at.is_some()),
+        }
+    }
+}
+
+/// The language of an account's emails, or else the cluster's.
+pub(crate) fn language_of(view: &ReadView<'_>, user: Option<UserId>) -> Language {
+    let own = user.and_then(|user| query::preferences(view.store, user).language);
+    own.unwrap_or_else(|| query::settings(view.store).language)
+}
+
+impl Delivery {
+    /// `None` if the email is no longer needed.
+    pub(super) async fn render(
+        self,
+        service: &Service,
+        origin: &Origin,
+    ) -> Result<Option<Email>, Failure> {
+        let cluster = service.cluster_name();
+        if let Content::Booking = self.content {
+            let read =
+                service.read_local(|view| BookingEmail::of(view, &self.event, origin, &cluster));
+            return Ok(read?.value.map(|it| it.render(&service.brand())));
+        }
+        let read = service.read_local(|view| {
+            let account = query::user_by_email(view.store, &self.to.address);
+            (
+                language_of(view, account.map(|it| it.id)),
+                query::allows_passwords(view.store),
+            )
+        });
+        let (language, has_passwords) = read?.value;
+        let mut content = TokenEmail {
+            to: self.to.address,
+            language,
+            message_id: format!("{}-{cluster}", self.id),
+            at_ms: self.event.at.as_ms(),
+            name: None,
+            purpose: EmailKind::Invitation,
+            token: Secret::new(String::new()),
+            brand: service.brand(),
+        };
+        if let Content::Link(it) = &self.content {
+            return Ok(Some(it.render(&content, &origin.public_url)));
+        }
+        let invitee = || service.read_local(|view| query::user(view.store, self.to.user));
+        content.name = invitee()?.value.and_then(|user| user.display_name);
+        if !has_passwords {
+            return Ok(Some(content.render_sso_invitation(&origin.public_url)));
+        }
+        let context = Context::new("mailer");
+        let token = service.invitation_token(Actor::System, &context, self.to.user);
+        content.token = token.await?;
+        // A mistyped address may have been corrected just before the token was stored.
+        if let Some(present) = invitee()?.value.and_then(|user| user.email) {
+            content.to = present;
+        }
+        Ok(Some(content.render(&origin.public_url)))
+    }
+}

@@ -1,0 +1,57 @@
+//! Users' text in emails. Anybody can register, and type anybody's address, so an email must not advertise for a stranger.
+
+use mesto_booking::accounts::account::{Role, User};
+
+/// Text that a user has typed. An email takes it only as [`Quoted`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum UserText {
+    /// By staff, or by a member who has verified their address.
+    Proven(String),
+    Unproven(String),
+}
+
+/// Text that one recipient may be sent.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Quoted(String);
+
+pub(super) fn is_proven(author: &User) -> bool {
+    author.email_verified_at.is_some() || author.role != Role::Member
+}
+
+impl UserText {
+    pub(super) fn new(text: impl Into<String>, is_proven: bool) -> Self {
+        if is_proven {
+            Self::Proven(text.into())
+        } else {
+            Self::Unproven(text.into())
+        }
+    }
+
+    /// A link, an address or a phone number goes only from a proven author to a verified address.
+    pub(super) fn quote(self, to_verified: bool) -> Option<Quoted> {
+        match self {
+            Self::Proven(text) if to_verified => Some(Quoted(text)),
+            Self::Proven(text) | Self::Unproven(text) => {
+                (!has_contact(&text)).then_some(Quoted(text))
+            }
+        }
+    }
+}
+
+impl Quoted {
+    /// Text that nobody can choose freely in order to have it sent: by staff, or the address of an account.
+    pub(super) fn trusted(text: impl Into<String>) -> Self {
+        Self(text.into())
+    }
+
+    pub(super) fn as_str(&self) -> &str {
+        &self.0
+    }
+}
+
+fn has_contact(text: &str) -> bool {
+    let mut after_dots = text.split(['.', '。', '．']).skip(1);
+    after_dots.any(|rest| rest.starts_with(char::is_alphabetic))
+        || text.contains('@')
+        || text.chars().filter(|c| c.is_numeric()).count() >= 9
+}

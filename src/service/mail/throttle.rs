@@ -1,0 +1,64 @@
+//! The rate limits that protect a recipient. An email that is over one waits, and then tells the state at that time.
+
+use mesto_booking::mail::Thread;
+
+use super::plan::Delivery;
+use crate::{limits::Limits, rate_limiter::RateLimiter};
+
+/// How many emails about one booking, on one topic, a person gets in a minute.
+const THREAD_EMAILS: u32 = 3;
+const THREAD_WINDOW_MS: u64 = 60_000;
+
+#[derive(Debug)]
+pub(crate) struct Throttle {
+    by_thread: RateLimiter,
+    /// From all accounts together to an unverified address, which may be a stranger's.
+    to_unverified: RateLimiter,
+    /// From one account to another person, if either address is unverified. It leaves a share of `to_unverified` to others.
+    between_unverified: RateLimiter,
+    /// From one verified account to another.
+    between_verified: RateLimiter,
+}
+
+impl Throttle {
+    pub(crate) fn new(limits: &Limits, entries_max: usize) -> Self {
+        let limiter =
+            |limit| RateLimiter::new(limit, limits.failed_sign_ins_window_ms, entries_max);
+        let unverified = limits.emails_unverified;
+        Self {
+            by_thread: RateLimiter::new(THREAD_EMAILS, THREAD_WINDOW_MS, entries_max),
+            to_unverified: limiter(unverified),
+            between_unverified: limiter(unverified - unverified / 3),
+            between_verified: limiter(unverified.saturating_mul(2).max(60)),
+        }
+    }
+
+    /// How long the email must wait.
+    pub(super) fn wait_ms(&self, email: &Delivery, now_ms: u64) -> Option<u64> {
+        self.counters(email)
+            .filter_map(|(limiter, key)| limiter.check(&key, now_ms).err())
+            .max()
+            .map(|seconds| seconds * 1_000)
+    }
+
+    pub(super) fn count_sent(&self, email: &Delivery, now_ms: u64) {
+        for (limiter, key) in self.counters(email) {
+            limiter.failed(&key, now_ms);
+        }
+    }
+
+    fn counters(&self, email: &Delivery) -> impl Iterator<Item = (&RateLimiter, String)> {
+        let (to, mailbox) = (&email.to, email.to.address.mailbox());
+        let thread = Thread::of(&email.event.kind).map(|it| (&self.by_thread, format!("{it:?}")));
+        let between = email.from.map(|from| {
+            let limiter = if from.is_verified && to.is_verified {
+                &self.between_verified
+            } else {
+                &self.between_unverified
+            };
+            (limiter, format!("{} {mailbox}", from.user))
+        });
+        let unverified = (!to.is_verified).then_some((&self.to_unverified, mailbox));
+        [thread, between, unverified].into_iter().flatten()
+    }
+}

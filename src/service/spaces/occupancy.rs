@@ -1,0 +1,149 @@
+//! Whether a desk is free, and until when. Plans, lists, Home, the front desk, displays and the public's page all ask here.
+
+use std::collections::BTreeMap;
+
+use mesto_booking::{
+    Instant, Interval,
+    ids::{BookingId, DeskId, SpaceId, UserId},
+    instant::MINUTE_MS,
+    query::{self, Blocked, Taken},
+    spaces::layout::{Desk, MAX_BUFFER_MINUTES},
+};
+
+use crate::ReadView;
+
+/// The bookings and blocks of some desks around a time.
+pub(crate) struct Occupancy {
+    pub(crate) taken: BTreeMap<DeskId, Vec<Taken>>,
+    /// Only the blocks that are in force.
+    pub(crate) blocked: BTreeMap<DeskId, Vec<Blocked>>,
+    now: Instant,
+}
+
+/// Those of one desk.
+#[derive(Clone, Copy)]
+pub(crate) struct DeskOccupancy<'a> {
+    desk: &'a Desk,
+    /// In order; these never overlap.
+    pub(crate) bookings: &'a [Taken],
+    blocks: &'a [Blocked],
+    now: Instant,
+}
+
+/// What keeps somebody from a desk.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Obstacle {
+    Block,
+    Booking(BookingId),
+    /// The time around a booking that must stay empty.
+    Buffer,
+    /// The desk is assigned to somebody else.
+    Assignment,
+}
+
+impl Occupancy {
+    /// For bookings that the caller has read.
+    pub(crate) fn with(
+        view: &ReadView<'_>,
+        space: SpaceId,
+        taken: BTreeMap<DeskId, Vec<Taken>>,
+    ) -> Self {
+        Self::new(view, taken, query::blocked(view.store, space))
+    }
+
+    pub(crate) fn of_space(view: &ReadView<'_>, space: SpaceId, within: Interval) -> Self {
+        Self::with(
+            view,
+            space,
+            query::occupied(view.store, space, with_buffers(within)),
+        )
+    }
+
+    pub(crate) fn of_desk(view: &ReadView<'_>, desk: &Desk, within: Interval) -> Self {
+        let taken = query::desk_occupied(view.store, desk, with_buffers(within));
+        let blocked = query::desk_blocked(view.store, desk);
+        Self::new(view, [(desk.id, taken)].into(), [(desk.id, blocked)].into())
+    }
+
+    fn new(
+        view: &ReadView<'_>,
+        taken: BTreeMap<DeskId, Vec<Taken>>,
+        mut blocked: BTreeMap<DeskId, Vec<Blocked>>,
+    ) -> Self {
+        for sheet in blocked.values_mut() {
+            sheet.retain(|it| it.is_in_force(view.now, view.format));
+        }
+        Self {
+            taken,
+            blocked,
+            now: view.now,
+        }
+    }
+
+    pub(crate) fn at<'a>(&'a self, desk: &'a Desk) -> DeskOccupancy<'a> {
+        DeskOccupancy {
+            desk,
+            bookings: self.taken.get(&desk.id).map_or(&[], Vec::as_slice),
+            blocks: self.blocked.get(&desk.id).map_or(&[], Vec::as_slice),
+            now: self.now,
+        }
+    }
+}
+
+fn with_buffers(within: Interval) -> Interval {
+    within.widened(u64::from(MAX_BUFFER_MINUTES) * MINUTE_MS)
+}
+
+impl DeskOccupancy<'_> {
+    /// The first reason why `user`, or else a person without an account, cannot have the desk at this time.
+    pub(crate) fn obstacle(
+        &self,
+        time: Interval,
+        buffer_minutes: u16,
+        user: Option<UserId>,
+    ) -> Option<Obstacle> {
+        if self.blocks.iter().any(|it| it.interval.overlaps(time)) {
+            return Some(Obstacle::Block);
+        }
+        let in_the_way = |buffer_minutes| {
+            let around = time.widened(u64::from(buffer_minutes) * MINUTE_MS);
+            let is_over = |taken: &Taken| taken.interval.ends() <= around.starts();
+            let next = self.bookings.get(self.bookings.partition_point(is_over));
+            next.filter(|taken| taken.hinders(time, buffer_minutes))
+        };
+        if let Some(taken) = in_the_way(0) {
+            Some(Obstacle::Booking(taken.booking))
+        } else if buffer_minutes > 0 && in_the_way(buffer_minutes).is_some() {
+            Some(Obstacle::Buffer)
+        } else {
+            (self.desk.is_reserved_from(self.now, user, time)).then_some(Obstacle::Assignment)
+        }
+    }
+
+    /// The same for a moment, without buffers.
+    pub(crate) fn obstacle_at(&self, at: Instant) -> Option<Obstacle> {
+        self.obstacle(Interval::new(at, at.plus_ms(1)).ok()?, 0, None)
+    }
+
+    /// The end of the bookings that follow each other without a break from now on.
+    pub(crate) fn taken_until(&self) -> Option<Instant> {
+        let times = self.bookings.iter().map(|it| it.interval);
+        let end = times.fold(
+            self.now,
+            |end, it| if it.contains(end) { it.ends() } else { end },
+        );
+        (end > self.now).then_some(end)
+    }
+
+    /// When the next booking or block begins, or the desk goes back to its owner.
+    pub(crate) fn free_until(&self) -> Option<Instant> {
+        let bookings = self.bookings.iter().map(|it| it.interval.starts());
+        let blocks = self.blocks.iter().map(|it| it.interval.starts());
+        let releases = self.desk.releases().iter().map(|it| it.ends());
+        bookings
+            .chain(blocks)
+            .chain(releases)
+            .filter(|at| *at > self.now)
+            .min()
+    }
+}
