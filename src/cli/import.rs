@@ -199,7 +199,9 @@ fn summary(report: &Value, is_dry_run: bool) -> Vec<String> {
             (Some(row), None) => format!("row {row}: {detail}"),
             (Some(row), Some(column)) => format!("row {row}, {column}: {detail}"),
         };
-        let is_warning = problem["code"] == mesto_service::imports::UNVERIFIED_ADDRESS;
+        let is_warning = mesto_service::imports::WARNINGS
+            .iter()
+            .any(|it| problem["code"] == *it);
         let line = if is_warning {
             format!("warning: {line}")
         } else {

@@ -106,7 +106,7 @@ pub struct ImportReportBody {
     /// The sheet that was read; null unless the file is a workbook.
     #[schema(required)]
     pub sheet: Option<String>,
-    /// The ignored sheets and columns, the first 1,000 refused rows, and then the first 1,000 warnings `unverified_address`, which
+    /// The ignored sheets and columns, the first 1,000 refused rows, and then the first 1,000 warnings (`unverified_address`, `possible_duplicate`), which
     /// refuse no row.
     pub problems: Vec<ImportProblemBody>,
     /// The first 10 rows that are not refused, as they are stored.

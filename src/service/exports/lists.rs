@@ -24,7 +24,9 @@ use super::{
     },
 };
 use crate::{
-    Failure, ReadView, Service, collation::sort_by_name, imports::file::UNNAMED_GUEST,
+    Failure, ReadView, Service,
+    collation::sort_by_name,
+    imports::file::{UNNAMED_GUEST, guest_cell},
     memberships::usage::Usage,
 };
 
@@ -311,14 +313,14 @@ fn names(
         .map(|it| (it.email, it.display_name))
         .unwrap_or_default();
     let guest = details.guest.as_ref().map(|guest| &guest.person);
-    let unnamed = booking.is_guest().then_some(UNNAMED_GUEST);
+    let unnamed = booking.is_guest().then(|| UNNAMED_GUEST.to_owned());
     [
         text(email),
         text(name),
         text(halls.get(&booking.hall).map(|hall| &hall.name)),
         details.desk_label.to_string(),
         text(details.title.as_ref()),
-        text(guest.map(|it| it.name.as_str()).or(unnamed)),
+        text(guest.map(|it| guest_cell(it.name.as_str())).or(unnamed)),
     ]
 }
 

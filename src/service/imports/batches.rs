@@ -61,6 +61,11 @@ pub(super) trait Resolver: Send + 'static {
 
     fn explain(refusal: &Refusal) -> RowError;
 
+    /// A doubt about a row of a batch that has created something.
+    fn warning_about_new(&self, _batch: &Batch, _index: usize) -> Option<RowError> {
+        None
+    }
+
     /// Reads the schedule again, which has changed.
     fn reload(&mut self, _service: &Service) -> Result<(), Failure> {
         Ok(())
@@ -237,7 +242,12 @@ impl<R: Resolver> Work<R> {
                 });
             }
             match row {
-                RowOutcome::Created => self.tally.report.created += 1,
+                RowOutcome::Created => {
+                    self.tally.report.created += 1;
+                    if let Some(warning) = self.resolver.warning_about_new(&prepared.batch, index) {
+                        self.tally.warn(number, warning);
+                    }
+                }
                 RowOutcome::Updated => self.tally.report.updated += 1,
                 RowOutcome::Unchanged => self.tally.report.unchanged += 1,
                 RowOutcome::Refused(refusal) => {

@@ -21,7 +21,7 @@ use super::{
     only_space,
     report::{RowError, Tally, parse},
 };
-use crate::{Admin, Failure, Indexed, ReadView, Service};
+use crate::{Admin, Failure, Indexed, ReadView, Service, text};
 
 pub(super) async fn import(
     job: &Job<'_>,
@@ -45,9 +45,18 @@ pub(super) async fn import(
             only_space: only_space(view).map(|space| space.id),
             first_rows: HashMap::new(),
             administrators: None,
+            namesakes: HashMap::new(),
         }
     });
-    job.run_batches(members.await?.value, rows, tally).await
+    let mut members = members.await?.value;
+    for_each_user(job.service, |_, user| {
+        for mark in marks(user.display_name.as_ref(), user.phone.0.as_ref()) {
+            members
+                .namesakes
+                .extend(user.email.clone().map(|it| (mark, it)));
+        }
+    })?;
+    job.run_batches(members, rows, tally).await
 }
 
 struct Members {
@@ -61,6 +70,20 @@ struct Members {
     first_rows: HashMap<Email, u32>,
     /// The administrators who can sign in and whom no row has demoted; read on first use.
     administrators: Option<BTreeSet<UserId>>,
+    /// The addresses of the accounts before the import, by their [`marks`].
+    namesakes: HashMap<String, Email>,
+}
+
+/// The code of the warning about a new account that may be an existing member's second. It refuses no row.
+pub(super) const POSSIBLE_DUPLICATE: &str = "possible_duplicate";
+
+/// What a member can be recognised by after a change of address.
+fn marks(name: Option<&impl ToString>, phone: Option<&impl ToString>) -> Vec<String> {
+    let digits = phone.map(|it| it.to_string().replace(|it: char| !it.is_ascii_digit(), ""));
+    name.map(|it| text::fold(&it.to_string()))
+        .into_iter()
+        .chain(digits)
+        .collect()
 }
 
 impl Resolver for Members {
@@ -87,10 +110,11 @@ impl Resolver for Members {
         let phone = phone.map(|phone| parse(Field::Phone, phone)).transpose()?;
         let plan = row.plan.as_deref().map(|name| self.plan(name));
         let plan = plan.transpose()?;
-        let team = row.team.as_deref().filter(|name| {
-            !is_placeholder(name) && format::has_allowances(service.replica.format())
-        });
-        let team = team.map(|name| self.team(name)).transpose()?;
+        let team = row
+            .team
+            .as_deref()
+            .filter(|_| format::has_allowances(service.replica.format()));
+        let team = team.map(|name| self.team(name)).transpose()?.flatten();
         if let Some(first) = self.first_rows.get(&email).filter(|it| **it != number) {
             return Err(RowError::duplicate(Field::Email, "address", *first).into());
         }
@@ -115,6 +139,20 @@ impl Resolver for Members {
     fn batch(&self, rows: Vec<MemberRow>) -> Batch {
         let invite = self.invite;
         Batch::Members { rows, invite }
+    }
+
+    fn warning_about_new(&self, batch: &Batch, index: usize) -> Option<RowError> {
+        let Batch::Members { rows, .. } = batch else {
+            return None;
+        };
+        let marks = marks(rows[index].name.as_ref(), rows[index].phone.0.as_ref());
+        let mut known = marks.iter().filter_map(|it| self.namesakes.get(it));
+        // Two rows of one file are two people.
+        let other = known.find(|it| !self.first_rows.contains_key(*it))?;
+        let detail = format!(
+            "{other} has the same name or phone number; if this member has changed their address, the row makes a second account"
+        );
+        Some(RowError::new(Field::Email, POSSIBLE_DUPLICATE, detail))
     }
 
     fn explain(refusal: &Refusal) -> RowError {
@@ -147,13 +185,16 @@ impl Members {
             .ok_or_else(unknown)
     }
 
-    fn team(&mut self, name: &str) -> Result<Name, RowError> {
+    fn team(&mut self, name: &str) -> Result<Option<Name>, RowError> {
         if let Some(known) = self.teams.one(Field::Team, name)? {
-            return Ok(known.clone());
+            return Ok(Some(known.clone()));
+        }
+        if is_placeholder(name) {
+            return Ok(None);
         }
         let new: Name = parse(Field::Team, name)?;
         self.teams.insert(new.to_string(), new.clone());
-        Ok(new)
+        Ok(Some(new))
     }
 
     fn role(
@@ -235,6 +276,9 @@ pub(super) fn for_each_user(
 
 /// Whether a company's cell only says that there is none, as `-` and `N/A` do.
 fn is_placeholder(cell: &str) -> bool {
-    let letters: String = cell.chars().filter(|it| it.is_alphanumeric()).collect();
+    let letters: String = cell
+        .chars()
+        .filter(|it| it.is_alphanumeric() || "&+".contains(*it))
+        .collect();
     ["", "na", "none", "null"].contains(&letters.to_lowercase().as_str())
 }

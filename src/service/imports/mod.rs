@@ -33,11 +33,13 @@ use self::report::Tally;
 pub use self::{
     preview::{StoredRow, Value},
     report::{Problem, Report},
-    unproven::UNVERIFIED_ADDRESS,
 };
 use crate::{
     Admin, Consistency, Context, Failure, Indexed, ReadView, Service, memberships::all_spaces,
 };
+
+/// The codes of the problems that refuse no row.
+pub const WARNINGS: [&str; 2] = [unproven::UNVERIFIED_ADDRESS, members::POSSIBLE_DUPLICATE];
 
 /// The parameters of an import, apart from the file.
 #[derive(Debug, Clone, PartialEq, Eq)]

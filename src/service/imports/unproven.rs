@@ -13,7 +13,7 @@ use super::{file::Field, report::RowError};
 use crate::ReadView;
 
 /// The code of the warning. It refuses no row.
-pub const UNVERIFIED_ADDRESS: &str = "unverified_address";
+pub(super) const UNVERIFIED_ADDRESS: &str = "unverified_address";
 
 /// For each row of a batch, its account if that is unproven.
 pub(super) fn accounts_of(view: &ReadView<'_>, batch: &Batch) -> Vec<Option<User>> {

@@ -7,6 +7,7 @@ mod address;
 mod amenities;
 mod encoding;
 mod names;
+pub(crate) mod number;
 pub(crate) mod password;
 mod person_search;
 mod slug;
@@ -23,7 +24,7 @@ pub(crate) use self::{
     address::AddressPrefix,
     amenities::unify_amenities,
     encoding::decode_table,
-    names::{Names, ambiguous, fold},
+    names::{Names, ambiguous, fold, fold_loosely},
 };
 pub use self::{
     address::{ascii_host, ascii_mailbox, ascii_url},

@@ -54,7 +54,7 @@ impl Search {
 }
 
 /// As [`fold`], without accents: a name is often searched for by ear.
-pub(super) fn fold_loosely(text: &str) -> String {
+pub(crate) fn fold_loosely(text: &str) -> String {
     let folded = fold(text);
     let decomposed = DecomposingNormalizer::new_nfd().normalize(&folded);
     decomposed.replace(|c| matches!(c, '\u{300}'..='\u{36f}'), "")

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use maud::{Markup, html};
 use mesto_service::imports::{
-    Report,
+    Report, WARNINGS,
     file::{Kind, Table},
 };
 
@@ -55,11 +55,11 @@ impl Outcome {
                     div.bad[id == "import-refused" && count > 0] { dt { (locale.t(id)) } dd id=(id) { (count) } }
                 }
             }
-            @if !report.warnings.is_empty() {
-                @let rows = report.warnings.iter().take(PROBLEMS_SHOWN).filter_map(|it| Some(it.row?.to_string()));
-                @let more = (report.warnings.len() > PROBLEMS_SHOWN).then(|| "…".to_owned());
-                @let rows = rows.chain(more).collect::<Vec<_>>().join(", ");
-                p.alert #import-unverified { (locale.t_with("import-unverified", &[("rows", rows.into())])) }
+            @for (code, id) in WARNINGS.into_iter().zip(["import-unverified", "import-possible-duplicate"]) {
+                @let all = Vec::from_iter(report.warnings.iter().filter(|it| it.code == code).filter_map(|it| it.row));
+                @let more = (all.len() > PROBLEMS_SHOWN).then(|| "…".to_owned());
+                @let rows = Vec::from_iter(all.iter().take(PROBLEMS_SHOWN).map(ToString::to_string).chain(more)).join(", ");
+                @if !all.is_empty() { p.alert id=(id) { (locale.t_with(id, &[("rows", rows.into())])) } }
             }
         }
     }

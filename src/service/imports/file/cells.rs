@@ -16,6 +16,8 @@ pub(super) struct Cells {
     text: String,
     rows: Vec<StoredRow>,
     given_bytes: usize,
+    /// The places in `text` of the spaces that were line breaks.
+    line_breaks: Vec<usize>,
 }
 
 struct StoredRow {
@@ -48,7 +50,7 @@ impl Cells {
             }
             width += 1;
             let before = self.text.len();
-            push_clean(&mut self.text, cell);
+            self.push_clean(cell);
             if self.text.len() > before {
                 end = self.text.len();
             }
@@ -85,15 +87,46 @@ impl Cells {
     pub(super) fn cell(&self, row: usize, column: usize) -> &str {
         self.row(row).nth(column).unwrap_or_default()
     }
-}
 
-/// No field has several lines, so a line break in a cell is a space.
-fn push_clean(out: &mut String, cell: &str) {
-    if cell.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
-        out.push_str(cell.trim());
-    } else {
-        let line = cell.replace("\r\n", " ").replace('\0', "");
-        out.push_str(&text::clean(&line.replace(['\r', '\n', SEPARATOR], " ")));
+    /// The lines that a cell had in the file.
+    pub(super) fn lines(&self, row: usize, column: usize) -> Vec<&str> {
+        let start = row.checked_sub(1).map_or(0, |before| self.rows[before].end);
+        let mut from = start
+            + self
+                .row(row)
+                .take(column)
+                .map(|it| it.len() + 1)
+                .sum::<usize>();
+        let (mut rest, mut lines) = (self.cell(row, column), Vec::new());
+        let first = self.line_breaks.partition_point(|at| *at < from);
+        for at in &self.line_breaks[first..] {
+            let Some((line, after)) = rest
+                .split_at_checked(at - from)
+                .filter(|it| !it.1.is_empty())
+            else {
+                break;
+            };
+            lines.push(line);
+            (rest, from) = (&after[1..], at + 1);
+        }
+        lines.push(rest);
+        lines
+    }
+
+    /// A line break in a cell becomes a space.
+    fn push_clean(&mut self, cell: &str) {
+        if cell.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+            return self.text.push_str(cell.trim());
+        }
+        let cell = cell.replace('\0', "").replace(SEPARATOR, " ");
+        let lines = cell.split(['\r', '\n']).map(text::clean);
+        for (number, line) in lines.filter(|it| !it.is_empty()).enumerate() {
+            if number > 0 {
+                self.line_breaks.push(self.text.len());
+                self.text.push(' ');
+            }
+            self.text.push_str(&line);
+        }
     }
 }
 

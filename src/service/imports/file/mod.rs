@@ -26,6 +26,7 @@ use jiff::{Timestamp, civil::DateTime};
 use mesto_booking::{accounts::account::RoleKind, spaces::desk_kind::DeskKind};
 
 pub use self::{error::FileError, rows::Rows, table::Table};
+pub(crate) use rows::guest_cell;
 
 pub const MAX_FILE_BYTES: usize = 20 << 20;
 /// Rows below the header that are not empty.

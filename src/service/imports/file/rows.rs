@@ -42,6 +42,8 @@ const KINDS: [(DeskKind, &str); 3] = [
         "parking parkingspace parkingspot парковка парковочноеместо parkplatz aparcamiento plazadeaparcamiento placedeparking",
     ),
 ];
+/// The words that begin a spreadsheet's line of totals.
+const TOTALS: &str = "total totals grandtotal subtotal totaldesks totalseats sum summe gesamt gesamtsumme gesamtergebnis insgesamt zwischensumme totalgeneral totaux somme suma итого итог всего общийитог";
 /// Yes and no in the column of guests. The lists of statuses will not do: they have names, such as Nan.
 const IS_GUEST: &str = "yes true 1 x ✓ да ja sí oui";
 const IS_NO_GUEST: &str = "no false 0 - – — none null n/a нет nein non";
@@ -81,7 +83,12 @@ impl Iterator for Rows {
             Some(problem) => Err(problem.clone()),
             None => {
                 let cells = contents.cells.row(row).collect();
-                Values { contents, cells }.record(self.spelling)
+                Values {
+                    contents,
+                    row,
+                    cells,
+                }
+                .record(self.spelling)
             }
         };
         Some(Row { number, record })
@@ -131,6 +138,43 @@ pub(super) fn is_keyword(kind: Kind, field: Field, key: &str) -> bool {
     }
 }
 
+/// Whether the column of guests reads this text as something other than a name.
+fn is_no_name(cell: &str) -> bool {
+    let cell = cell.to_lowercase();
+    has(IS_GUEST, &cell) || has(IS_NO_GUEST, &cell) || cell.parse::<u32>().is_ok()
+}
+
+/// A guest's name as an export writes it: in quotes if it could be taken for yes or no.
+pub(crate) fn guest_cell(name: &str) -> String {
+    if is_no_name(name) {
+        format!("“{name}”")
+    } else {
+        name.to_owned()
+    }
+}
+
+/// A name's words without what varies between its spellings: Müller, MULLER and Mueller are one.
+fn spelled_loosely(name: &str) -> String {
+    let mut loose = text::fold_loosely(name).replace([',', '-', '.'], " ");
+    let letters = [
+        ("ø", "o"),
+        ("æ", "a"),
+        ("œ", "o"),
+        ("ł", "l"),
+        ("đ", "d"),
+        ("’", ""),
+        ("'", ""),
+    ];
+    for (long, short) in
+        letters
+            .into_iter()
+            .chain([("ae", "a"), ("oe", "o"), ("ue", "u"), ("aa", "a")])
+    {
+        loose = loose.replace(long, short);
+    }
+    format!(" {} ", Vec::from_iter(loose.split_whitespace()).join(" "))
+}
+
 impl Problem {
     /// A problem that quotes the cell before `why`.
     pub(super) fn quoting(column: &Column, cell: &str, code: &'static str, why: &str) -> Self {
@@ -145,6 +189,7 @@ impl Problem {
 /// The cells of one row, by field.
 pub(super) struct Values<'a> {
     pub(super) contents: &'a Contents,
+    row: usize,
     cells: Vec<&'a str>,
 }
 
@@ -249,6 +294,19 @@ impl Values<'_> {
 
     fn desk(&self) -> Result<DeskRow, Problem> {
         let label = self.required(Field::Label)?;
+        let is_total = |field: &Field| {
+            let words = self.get(*field).unwrap_or_default().split_whitespace();
+            let words = Vec::from_iter(words.map(key).filter(|it| it.parse::<u32>().is_err()));
+            has(TOTALS, &words.concat())
+        };
+        // An export gives every desk's kind, whatever its name.
+        if let Some(field) = [Field::Label, Field::Hall].into_iter().find(is_total)
+            && self.get(Field::Kind).is_none()
+        {
+            let why =
+                "looks like a line of totals; remove the row, or give its kind if it is a desk";
+            return Err(self.wrong(field, "malformed", why));
+        }
         // A line of totals, or a cell merged with the one above, has no hall.
         let hall = self
             .contents
@@ -263,9 +321,12 @@ impl Values<'_> {
                 return Err(self.problem(&[absent], "missing", "give both x and y, or neither"));
             }
         };
-        let features = self.get(Field::Features).unwrap_or_default();
-        let features = features
-            .split([',', ';'])
+        let column = self.contents.index_of(Field::Features);
+        let lines = column.map(|it| self.contents.cells.lines(self.row, it));
+        let features = lines
+            .into_iter()
+            .flatten()
+            .flat_map(|line| line.split([',', ';']))
             .map(str::trim)
             .filter(|it| !it.is_empty());
         // More than any desk may have, so the importer refuses the row.
@@ -313,20 +374,25 @@ impl Values<'_> {
     }
 
     fn guest(&self) -> Result<Option<GuestCells>, Problem> {
-        let filled = |field| {
-            let cell = self.text(field);
-            cell.filter(|cell| !has(IS_NO_GUEST, &cell.to_lowercase()))
+        let email = self.text(Field::GuestEmail);
+        let email = email.filter(|cell| !has(IS_NO_GUEST, &cell.to_lowercase()));
+        let (is_guest, name) = match self.get(Field::Guest) {
+            Some(cell) if has(IS_NO_GUEST, &cell.to_lowercase()) => (false, None),
+            Some(cell) if has(IS_GUEST, &cell.to_lowercase()) => (true, None),
+            Some(cell) if cell.parse::<u32>().is_ok() => {
+                return Err(self.wrong(Field::Guest, "malformed", "is not a name, yes or no"));
+            }
+            Some(cell) => {
+                let unquoted = cell.strip_prefix('“').and_then(|it| it.strip_suffix('”'));
+                (true, unquoted.filter(|it| is_no_name(it)).or(Some(cell)))
+            }
+            None => (false, None),
         };
-        let (cell, email) = (filled(Field::Guest), filled(Field::GuestEmail));
-        let is_guest = cell.is_some();
-        let name = cell.filter(|cell| !has(IS_GUEST, &cell.to_lowercase()));
+        let name = name.map(str::to_owned);
         // A title is erased with its guest's name, so it needs one too.
         if name.is_none() && (email.is_some() || is_guest && self.get(Field::Title).is_some()) {
             let fields = [Field::Guest, Field::GuestEmail];
             return Err(self.problem(&fields, "missing", "the guest's name is missing"));
-        }
-        if name.as_ref().is_some_and(|it| it.parse::<u32>().is_ok()) {
-            return Err(self.wrong(Field::Guest, "malformed", "is not a name, yes or no"));
         }
         Ok(is_guest.then_some(GuestCells { name, email }))
     }
@@ -335,11 +401,8 @@ impl Values<'_> {
     fn name(&self) -> Option<String> {
         let [name, first, last] =
             [Field::Name, Field::FirstName, Field::LastName].map(|it| self.get(it));
-        let has_word = |name: &str, word: &str| {
-            format!(" {name} ")
-                .replace(',', " ")
-                .contains(&format!(" {word} "))
-        };
+        let has_word =
+            |name: &str, word: &str| spelled_loosely(name).contains(&spelled_loosely(word));
         let parts = match (name, first, last) {
             (Some(name), None, Some(last)) if !has_word(name, last) => [Some(name), Some(last)],
             (Some(name), Some(first), None) if !has_word(name, first) => [Some(first), Some(name)],
@@ -373,6 +436,11 @@ impl Values<'_> {
             Some((whole, "0" | "00")) => whole,
             _ => cell,
         };
+        // A spreadsheet's scientific format, as in 1.2E+01.
+        let scientific = Some(cell).filter(|it| it.to_lowercase().contains("e+"));
+        let scientific = scientific.and_then(|it| it.replace(',', ".").parse::<f64>().ok());
+        let scientific = scientific.map(|it| it.to_string());
+        let whole = scientific.as_deref().unwrap_or(whole);
         let number = text::parse_number(whole, 0..=u16::MAX).map(Some);
         number.map_err(|error| self.wrong(field, "malformed", &error.detail))
     }

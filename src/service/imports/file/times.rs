@@ -271,6 +271,12 @@ fn start_and_end(values: &Values<'_>, spelling: Spelling) -> Result<(Parts, Part
 fn apply_all_day(values: &Values<'_>, start: &mut Parts, end: &mut Parts) -> Result<(), Problem> {
     match values.get(Field::AllDay).map(statuses::yes_or_no) {
         Some(Some(true)) => {
+            let is_midnight =
+                |it: &Parts| it.seconds.is_none_or(|at| at == 0 || at >= 24 * 3_600 - 60);
+            if !is_midnight(start) || !is_midnight(end) {
+                let why = "says all day, but the row has times; empty either";
+                return Err(values.wrong(Field::AllDay, "malformed", why));
+            }
             if end.seconds == Some(0) && end.date > start.date {
                 end.date = end.date.and_then(|it| it.yesterday().ok());
             }

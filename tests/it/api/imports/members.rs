@@ -135,3 +135,31 @@ async fn an_imported_account_opens_only_by_a_link() {
     app.sign_in("boris@example.com").await;
     confirm(&unused).await.is_problem(422, "token_invalid");
 }
+
+#[tokio::test]
+async fn a_name_in_two_spellings_is_one_and_a_team_is_no_placeholder() {
+    let app = Fixture::new();
+    let file = "email,displayName,surname,team\ncy@example.com,Cy Müller,Mueller,N&A\nbo@example.com,Bo,Li,N/A\n";
+    import(&app, "members", file).await;
+    let (cy, bo) = (
+        read(&app, "users/cy@example.com").await,
+        read(&app, "users/bo@example.com").await,
+    );
+    assert_eq!(
+        [&cy["display_name"], &bo["display_name"]],
+        ["Cy Müller", "Bo Li"]
+    );
+    assert!(!cy["team"].is_null() && bo["team"].is_null(), "{cy} {bo}");
+}
+
+#[tokio::test]
+async fn an_older_file_warns_of_a_member_who_has_changed_their_address() {
+    let app = Fixture::new();
+    let file = b"email,name\nanna@example.com,Anna Roe\n";
+    import(&app, "members", file).await;
+    let change = crate::api::fixture::patch("/api/v1/admin/users/anna@example.com").token(OPERATOR);
+    app.succeeds(change.json(&json!({"email": "anna@new.example"})))
+        .await;
+    let report = send(&app, OPERATOR, "members?dry_run=true", file).await;
+    assert_eq!(problems(&report.body), ["2 email possible_duplicate"]);
+}

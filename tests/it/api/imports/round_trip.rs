@@ -159,3 +159,40 @@ async fn the_longest_rows_with_guests_fit_into_their_batches() {
         [300, 0, 0, 0]
     );
 }
+
+#[tokio::test]
+async fn a_guest_whose_name_looks_like_yes_or_no_keeps_it() {
+    let (app, other) = (berlin().await, berlin().await);
+    for app in [&app, &other] {
+        import(app, "members", MEMBERS).await;
+        import(app, "desks", "hall,label\nLoft,1\n").await;
+    }
+    let desk =
+        app.succeeds(get("/api/v1/spaces/spree")).await["halls"][0]["desks"][0]["id"].clone();
+    let names = ["No", "Ja", "X", "007"];
+    for (name, hour) in names.into_iter().zip(10..) {
+        let starts_at = format!("2026-03-03T{hour}:00:00Z");
+        let body = json!({"desk": desk, "starts_at": starts_at, "user": "anna@example.com", "guest": {"name": name}});
+        let root = if hour == 10 {
+            app.admin("root@example.com").await
+        } else {
+            app.access("root@example.com").await
+        };
+        app.succeeds(
+            crate::api::fixture::post("/api/v1/bookings")
+                .token(&root)
+                .json(&body),
+        )
+        .await;
+    }
+    let file = app
+        .send(get("/api/v1/admin/exports/bookings").token(OPERATOR))
+        .await;
+    import(&other, "bookings", file.text).await;
+    let imported = read(&other, "bookings").await;
+    let imported = imported["items"].as_array().expect("items").iter().rev();
+    assert_eq!(
+        Vec::from_iter(imported.map(|it| &it["guest"]["name"])),
+        names
+    );
+}

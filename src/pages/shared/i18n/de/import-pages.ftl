@@ -55,6 +55,7 @@ import-refused-why = Diese Zeilen werden ausgelassen. Laden Sie sie herunter, ko
 import-refused-download = Abgelehnte Zeilen herunterladen
 import-refused-more = { $count } von { $all } werden angezeigt. Der Download enthält alle.
 import-unverified = Jemand hat die Adressen in diesen Zeilen registriert, ohne sie zu bestätigen; die Konten könnten Fremden gehören: { $rows }. Die Zeilen werden trotzdem übernommen.
+import-possible-duplicate = Diese Zeilen legen neue Konten an, aber ein bestehendes Mitglied hat denselben Namen oder dieselbe Telefonnummer und hat vielleicht die Adresse geändert: { $rows }. Die Zeilen werden trotzdem übernommen.
 import-line = Zeile
 import-column = Spalte
 field-file-damaged = Die Datei ist nicht vollständig angekommen. Wählen Sie sie erneut.

@@ -55,6 +55,7 @@ import-refused-why = These rows are left out. Download them, correct them, and i
 import-refused-download = Download refused rows
 import-refused-more = Showing { $count } of { $all }. The download has all of them.
 import-unverified = Somebody has registered the addresses in these rows without verifying them, so the accounts may not be their owners': { $rows }. No row is refused for that.
+import-possible-duplicate = These rows make new accounts, but an existing member has the same name or phone number, and may have changed their address: { $rows }. No row is refused for that.
 import-line = Row
 import-column = Column
 field-file-damaged = The file did not arrive whole. Choose it again.

@@ -55,6 +55,7 @@ import-refused-why = Estas filas se omiten. Descárguelas, corríjalas e importe
 import-refused-download = Descargar las filas rechazadas
 import-refused-more = Se muestran { $count } de { $all }. La descarga las incluye todas.
 import-unverified = Alguien registró las direcciones de estas filas sin verificarlas, así que las cuentas pueden ser de otras personas: { $rows }. Ninguna fila se rechaza por ello.
+import-possible-duplicate = Estas filas crean cuentas nuevas, pero un miembro existente tiene el mismo nombre o teléfono y quizá cambió de dirección: { $rows }. Ninguna fila se rechaza por ello.
 import-line = Fila
 import-column = Columna
 field-file-damaged = El archivo no llegó completo. Elíjalo de nuevo.

@@ -55,6 +55,7 @@ import-refused-why = Ces lignes sont laissées de côté. Téléchargez-les, cor
 import-refused-download = Télécharger les lignes refusées
 import-refused-more = { $count } sur { $all } sont affichées. Le téléchargement les contient toutes.
 import-unverified = Quelqu’un a enregistré les adresses de ces lignes sans les vérifier, les comptes peuvent donc appartenir à des tiers ({ $rows }). Aucune ligne n’est refusée pour cela.
+import-possible-duplicate = Ces lignes créent de nouveaux comptes, mais un membre existant a le même nom ou le même numéro de téléphone et a peut-être changé d’adresse ({ $rows }). Aucune ligne n’est refusée pour cela.
 import-line = Ligne
 import-column = Colonne
 field-file-damaged = Le fichier n’est pas arrivé entier. Choisissez-le à nouveau.

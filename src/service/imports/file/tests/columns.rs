@@ -244,3 +244,26 @@ fn cells_that_contradict_each_other_are_refused() {
         assert_eq!(one(columns, row), read, "{columns}: {row}");
     }
 }
+
+#[test]
+fn all_day_beside_times_is_refused() {
+    let columns = "Date;Start time;End time;All day";
+    assert_eq!(one(columns, "2027-03-15;00:00;23:59;yes"), DAY);
+    assert!(one(columns, "2027-03-15;09:00;10:00;yes").contains("malformed"));
+}
+
+#[test]
+fn a_desk_list_is_read_as_a_spreadsheet_saves_it() {
+    let file = "Label,Kind,Capacity,Amenities\nA,,1E+00,\"monitor\r\nstanding desk, lamp\"\n\"B\n2\",,1.2E+01,lamp\n\
+                Total,room,,\nTotal:,,13,\nGesamt 3,,,\n";
+    assert_eq!(
+        lines(file, Kind::Desks),
+        [
+            "2: A|1|monitor+standing desk+lamp",
+            "3: B 2|12|lamp",
+            "4: Total|room",
+            "5: malformed|Label",
+            "6: malformed|Label"
+        ]
+    );
+}

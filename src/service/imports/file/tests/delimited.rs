@@ -85,7 +85,7 @@ fn the_headers_of_other_products_are_known() {
             "3: malformed|Capacity",
             "4: missing|y",
             "5: malformed|Name",
-            "6: missing|Location"
+            "6: malformed|Name"
         ]
     );
 }
