@@ -2,10 +2,7 @@
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_api::{
-    meetings::wire::attendee::{AttendeeRequest, parse_attendees},
-    problem::Problem,
-};
+use mesto_api::{meetings::wire::attendee::parse_attendees, problem::Problem};
 use mesto_booking::{
     bookings::booking::BookingStatus,
     meetings::attendee::{Attendee, Person},
@@ -13,6 +10,7 @@ use mesto_booking::{
 };
 use mesto_service::{Failure, bookings::booking::Listing};
 
+use super::pasted_people::requests;
 use crate::{
     PageError, PageResult,
     shared::{
@@ -24,54 +22,6 @@ use crate::{
     },
     spaces::booking_id,
 };
-
-/// The people in a text as email programs copy them: `Ann Lee <ann@example.com>`, addresses or names, one a line. A line with several
-/// addresses can also separate them by commas, semicolons or spaces.
-fn requests(typed: &str) -> Vec<AttendeeRequest> {
-    let mut entries = Vec::new();
-    for line in typed.lines() {
-        // A comma before an address is part of a name: "Lee, Ann <ann@example.com>".
-        let mut entry = String::new();
-        for part in line.split_inclusive([',', ';', ' ', '\t']) {
-            entry.push_str(part);
-            if part.contains('@') || part.ends_with(';') {
-                entries.push(std::mem::take(&mut entry));
-            }
-        }
-        entries.push(entry);
-    }
-    let given = |text: &str| {
-        Some(
-            text.trim_matches(|it: char| it.is_whitespace() || ",;\"<>".contains(it))
-                .to_owned(),
-        )
-        .filter(|it| !it.is_empty())
-    };
-    let request = |entry: &String| match entry.rsplit_once('<').or_else(|| {
-        entry
-            .trim()
-            .trim_end_matches([',', ';'])
-            .rsplit_once(char::is_whitespace)
-    }) {
-        Some((name, email)) if email.contains('@') => AttendeeRequest {
-            email: given(email),
-            name: given(name),
-        },
-        _ if entry.contains('@') => AttendeeRequest {
-            email: given(entry),
-            name: None,
-        },
-        _ => AttendeeRequest {
-            email: None,
-            name: given(entry),
-        },
-    };
-    entries
-        .iter()
-        .map(request)
-        .filter(|it| it.email.is_some() || it.name.is_some())
-        .collect()
-}
 
 pub(crate) fn of_form(form: &Form) -> Result<Vec<Person>, Failure> {
     parse_attendees(&requests(&form.text("attendees")))
@@ -169,33 +119,4 @@ pub(crate) async fn decline(ctx: PageContext, Path(id): Path<String>, form: Form
         .0;
     declined.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
     Ok(Notice::new(ctx.locale.t("invitation-declined")).back(&ctx, "/bookings", ""))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn lists_are_read_as_email_programs_copy_them() {
-        let typed =
-            "e@x.org a@x.org, b@x.org; \"Lee, Ann\" <c@x.org>;\r\n\nBo Li\td@x.org\nDoe, Jo\n";
-        let read = requests(typed).into_iter().map(|it| {
-            format!(
-                "{}|{}",
-                it.name.unwrap_or_default(),
-                it.email.unwrap_or_default()
-            )
-        });
-        assert_eq!(
-            Vec::from_iter(read),
-            [
-                "|e@x.org",
-                "|a@x.org",
-                "|b@x.org",
-                "Lee, Ann|c@x.org",
-                "Bo Li|d@x.org",
-                "Doe, Jo|"
-            ]
-        );
-    }
 }

@@ -3,6 +3,7 @@
 pub(crate) mod attendees;
 pub(crate) mod details;
 pub(crate) mod display;
+mod pasted_people;
 pub(crate) mod public;
 pub(crate) mod questions;
 pub(crate) mod rooms;

@@ -213,7 +213,7 @@ async fn refused_form_changes_nothing_and_keeps_all_but_the_secret() {
         ("smtp_port", "70000", "von 1 bis 65535"),
         ("smtp_host", "", "about-smtp_host"),
         ("smtp_user", "", "aria-invalid"),
-        ("from", "nobody", "aria-invalid"),
+        ("from", "Our Space", "eine gültige E-Mail-Adresse"),
         ("public_url", "https://a.example/desks", "ohne Pfad"),
     ] {
         let sent = form.clone().fill(name, value);
