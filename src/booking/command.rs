@@ -31,6 +31,7 @@ use crate::{
     imports::Batch,
     instant::{Instant, Interval},
     mail::MailCommand,
+    meetings::question::Answer,
     memberships::MembershipCommand,
     rotation::RotationCommand,
     secret::{KeySecret, PasswordHash, Seed, TokenHash},
@@ -509,6 +510,8 @@ pub enum Command {
         placements: ZonePlacements,
         /// Whether the desk is only to be held until it is confirmed.
         hold: bool,
+        /// For the booking, as far as its desk asks the questions.
+        answers: Added<9, Vec<Answer>>,
     },
     /// Leaves the waitlist, and frees any held desk. As [`Self::JoinWaitlist`].
     LeaveWaitlist { wait: WaitId },
@@ -524,6 +527,8 @@ pub enum Command {
     CreateGroup {
         /// One to [`MAX_SEATS`](crate::bookings::group_and_series::MAX_SEATS).
         seats: Vec<Seat>,
+        /// For each seat, as far as its desk asks the questions.
+        answers: Added<9, Vec<Answer>>,
     },
     /// Cancels the bookings of a group that can still be cancelled. For the organiser, or anyone who may act for all users.
     CancelGroup { group: GroupId },
@@ -537,7 +542,7 @@ pub enum Command {
         /// One to [`MAX_OCCURRENCES`](crate::bookings::group_and_series::MAX_OCCURRENCES), as the proposer worked them out.
         occurrences: Vec<Placement>,
         /// The answers of every booking.
-        answers: Added<8, Vec<crate::meetings::question::Answer>>,
+        answers: Added<8, Vec<Answer>>,
     },
     /// Cancels the bookings of a series that can still be given up. As [`Self::CreateBooking`].
     CancelSeries {
@@ -581,6 +586,7 @@ pub enum Command {
         code: DeskCode,
         /// From the start of the running slot.
         placement: Placement,
+        answers: Added<9, Vec<Answer>>,
     },
     /// Key rotation.
     Rotate {

@@ -33,7 +33,7 @@
 //! | 8 | staff can undo a check-in and a booking that they have just made |
 //! | 8 | allowances, passes, teams, the next plan and the default plan; the clock change within a booking; charging no-shows |
 //! | 8 | monthly series, and changes of a series; approval, questions, attendees, visitors, public requests and devices |
-//! | 9 | nothing in the domain; members call each other back, and an archive's segments name their hashes |
+//! | 9 | members call each other back, and an archive's segments name their hashes |
 
 use std::cell::Cell;
 
@@ -138,6 +138,18 @@ gates! {
     has_allowances = 8;
     /// Whether there are [meetings](crate::meetings), and with them an index of staff.
     has_meetings = 8;
+    /// Whether a group, a waitlist entry, a change of a series and a booking by a desk's code can carry answers.
+    takes_answers_everywhere = 9;
+    /// Whether a waitlist entry remembers that staff made it.
+    trusts_waits_by_staff = 9;
+    /// Whether a team's refund is passed on after all bookings of a group or series, so that it takes none of their ids.
+    refunds_after_all_parts = 9;
+    /// Whether an invitation stays with an unverified address that an account leaves, and a decline outlasts a removal.
+    keeps_invitations_with_addresses = 9;
+    /// Whether an erasure reaches every attendee, guest, requester and visitor with the account's address.
+    erases_addresses_everywhere = 9;
+    /// Whether a suspension ends the invitations that a team's manager has made.
+    ends_invitations_on_suspension = 9;
 }
 
 thread_local! {

@@ -134,12 +134,15 @@ fn shift_back(created_at: &mut Instant, expires_at: &mut Instant, now: Instant) 
     *expires_at = expires_at.minus_ms(ahead_ms);
 }
 
-/// Waitlist promotion, anonymization and the clean-up of uploads go on soon after their last step, which was at the wrong time.
+/// Waitlist promotion, anonymization, erasure and the clean-up of uploads go on soon after their last step, which was at the wrong time.
 fn resume_pending_work(store: &mut dyn StoreMut, now: Instant) {
     let is_late = |timer: &Timer| {
         matches!(
             timer.kind,
-            TimerKind::PendingWork | TimerKind::Anonymize | TimerKind::ImageExpires
+            TimerKind::PendingWork
+                | TimerKind::Anonymize
+                | TimerKind::ImageExpires
+                | TimerKind::EraseAddress
         ) && timer.due > now
     };
     for timer in keys::timer::all(store).into_iter().filter(is_late) {

@@ -9,7 +9,9 @@ use maud::{Markup, html};
 use mesto_booking::{
     Instant, Interval,
     accounts::account::Role,
+    query::MAX_PAGE_ITEMS,
     spaces::layout::{Desk, DeskKind},
+    statistics::Month,
 };
 use mesto_service::{
     Failure,
@@ -21,6 +23,7 @@ use mesto_service::{
 use crate::{
     PageResult,
     bookings::{self, running::check_in_due},
+    memberships::{kind_name, month_name},
     shared::{
         calls::read,
         context::{Member, PageContext},
@@ -35,7 +38,7 @@ use crate::{
 const NEXT: usize = 2;
 /// The number of desks offered at once.
 const OFFERED: usize = 3;
-/// The maximum number of spaces that are searched.
+/// The maximum number of spaces that are shown.
 const SPACES: usize = 4;
 
 pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
@@ -44,7 +47,7 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     }
     let service = ctx.service();
     let spaces =
-        read(|consistency| service.spaces(ctx.viewer(), consistency, None, SPACES)).await?;
+        read(|consistency| service.spaces(ctx.viewer(), consistency, None, MAX_PAGE_ITEMS)).await?;
     let erased = query.as_deref() == Some("done=erased");
     if spaces.indexed.value.items.is_empty() {
         if ctx.admin().is_ok() {
@@ -55,12 +58,23 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
             return Ok(first_run::show(&ctx));
         }
     }
-    let mut days = Vec::new();
+    let (mut days, mut outside_plan) = (Vec::new(), Vec::new());
     for space in &spaces.indexed.value.items {
         let local = mesto_service::Consistency::LOCAL;
         let slug = space.details.slug.as_str();
         let day = service.day(ctx.caller(), local, slug, WhichDay::Next, None);
-        days.push(day.await?.value);
+        let day = day.await?.value;
+        if day.halls.is_empty() || day.halls_outside_plan.len() < day.halls.len() {
+            days.push(day);
+        } else if outside_plan.is_empty() {
+            outside_plan.push(day);
+        }
+        if days.len() == SPACES {
+            break;
+        }
+    }
+    if days.is_empty() {
+        days = outside_plan;
     }
     let days = sorted_by_name(days, |day| day.space.details.name.as_str());
     let locale = &ctx.locale;
@@ -225,6 +239,14 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
         };
         return html! { section.offer { h2 { (name) } p { (locale.t(why)) } (shortcuts) a.button href=(path) { (locale.t("to-plan")) } (meetings) } };
     };
+    let left_ms = day.allowance_ms.get(&DeskKind::Desk);
+    if left_ms.is_some_and(|it| *it < chosen.to.ms_since(chosen.from)) {
+        let args = [
+            ("kinds", kind_name(locale, DeskKind::Desk).into()),
+            ("month", month_name(locale, Month::of(day.date)).into()),
+        ];
+        return html! { section.offer { h2 { (name) } p { (locale.t_with("allowance-nothing-left", &args)) } a.button href=(path) { (locale.t("to-plan")) } (meetings) } };
+    }
     let rank = |desk: &Desk| {
         let before = here.clone().filter(|placed| placed.desk.id == desk.id);
         std::cmp::Reverse((desk.owner() == viewer, before.count()))

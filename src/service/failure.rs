@@ -4,11 +4,13 @@ use mesto_booking::{
     Interval, Refusal,
     data_key::DataKeyId,
     ids::{BookingId, DeskId},
+    memberships::balance::Use,
     text::TimeZoneName,
 };
 use serde_json::{Value, json};
 
 use crate::{
+    meetings::questions::OpenQuestions,
     replica::{ControlError, ProposeError, ReadError},
     text::Expected,
 };
@@ -26,6 +28,10 @@ pub enum Failure {
     Control(ControlError),
     /// Some fields are invalid.
     Fields(Vec<FieldError>),
+    /// A form's answers are missing or invalid.
+    Questions(Box<OpenQuestions>),
+    /// A form would book overage without having said so. These are the allowances that it would use.
+    Overage(Vec<Use>),
     /// No valid access token.
     Unauthenticated,
     /// An access token whose time is over.
@@ -161,6 +167,8 @@ impl Failure {
         matches!(
             self,
             Self::Fields(_)
+                | Self::Questions(_)
+                | Self::Overage(_)
                 | Self::NotFound(_)
                 | Self::Forbidden
                 | Self::Unverified

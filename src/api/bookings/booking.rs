@@ -6,6 +6,8 @@ use axum::extract::State;
 use mesto_booking::{bookings::booking::BookingStatus, ids::BookingId};
 use mesto_service::{
     Indexed,
+    bookings::booking::NewDetails,
+    bookings::channel::Channel,
     bookings::{booking::Listing, shown::ShownBooking},
 };
 
@@ -41,8 +43,10 @@ pub(crate) async fn create(
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let address = take_address(&mut value.user)?;
     let wanted = value.parse()?;
-    let info = value.info()?;
-    let details = (&info, &value.answers);
+    let details = &NewDetails {
+        info: value.info()?,
+        answers: value.answers,
+    };
     let service = &app.service;
     let result = match address {
         Some(address) => {
@@ -51,7 +55,7 @@ pub(crate) async fn create(
         }
         None => {
             service
-                .book_answering(&caller, &write, wanted, details)
+                .book(&caller, &write, Channel::Api, wanted, details)
                 .await?
         }
     };
@@ -211,7 +215,7 @@ pub(crate) async fn change(
     let edit = request.value.details()?;
     let result = app
         .service
-        .change_booking(&caller, &request.write, wanted, &edit)
+        .change_booking(&caller, &request.write, Channel::Api, wanted, &edit)
         .await?;
     Ok(shown(result))
 }

@@ -1,5 +1,6 @@
 //! Endpoints for check-in, and the QR codes of desks.
 
+use mesto_service::bookings::channel::Channel;
 use std::sync::Arc;
 
 use axum::{
@@ -88,10 +89,10 @@ pub(crate) async fn check_in_at_desk(
     request: Json<DeskCheckInRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
-    let (code, ends_at) = request.value.parse()?;
+    let scan = request.value.parse()?;
     let result = app
         .service
-        .check_in_at_desk(&caller, &request.write, desk, code, ends_at)
+        .check_in_at_desk(&caller, &request.write, Channel::Api, desk, &scan)
         .await?;
     Ok(JsonResponse::ok(result, |shown| BookingBody::show(&shown)).version(|body| body.version))
 }

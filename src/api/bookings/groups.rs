@@ -1,5 +1,6 @@
 //! Endpoints for group bookings and desk suggestions.
 
+use mesto_service::bookings::channel::Channel;
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -33,7 +34,7 @@ pub(crate) async fn create(
     let wanted = request.value.parse()?;
     let result = app
         .service
-        .book_group(&caller, &request.write, &wanted)
+        .book_group(&caller, &request.write, Channel::Api, &wanted)
         .await?;
     Ok(
         JsonResponse::created(result, |shown| GroupBody::show(&shown))

@@ -1,5 +1,6 @@
 //! Endpoints for recurring bookings (series).
 
+use mesto_service::bookings::channel::Channel;
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -41,7 +42,11 @@ pub(crate) async fn create(
                 .book_series_for(&caller, &write, &address, wanted)
                 .await?
         }
-        None => service.book_series(&caller, &write, &wanted).await?,
+        None => {
+            service
+                .book_series(&caller, &write, Channel::Api, &wanted)
+                .await?
+        }
     };
     Ok(
         JsonResponse::created(result, |shown| SeriesBody::show(&shown))
@@ -83,7 +88,7 @@ pub(crate) async fn change(
     let (id, edit) = (id_in_path(&id, "series")?, value.parse()?);
     let result = app
         .service
-        .change_series(&caller, &write, id, &edit)
+        .change_series(&caller, &write, Channel::Api, id, &edit)
         .await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }

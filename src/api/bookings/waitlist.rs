@@ -1,5 +1,6 @@
 //! Endpoints for waitlists and holds.
 
+use mesto_service::bookings::channel::Channel;
 use std::sync::Arc;
 
 use axum::extract::State;
@@ -44,7 +45,7 @@ pub(crate) async fn join(
         }
         None => {
             service
-                .join_waitlist(&caller, &write, space, &wanted)
+                .join_waitlist(&caller, &write, Channel::Api, space, &wanted)
                 .await?
         }
     };

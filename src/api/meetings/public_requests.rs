@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use axum::{Extension, extract::State};
-use mesto_service::{Context, Indexed};
+use mesto_service::{Context, Indexed, bookings::channel::Channel};
 
 use super::wire::request::{RequestToken, RoomRequest};
 use crate::{
@@ -34,7 +34,13 @@ pub(crate) async fn create(
 ) -> Result<JsonResponse<AcceptedBody>, Problem> {
     let index = app
         .service
-        .request_room(&context, client, &space, &request.value.parse()?)
+        .request_room(
+            &context,
+            client,
+            Channel::Api,
+            &space,
+            &request.value.parse()?,
+        )
         .await?;
     Ok(JsonResponse::accepted(Indexed { value: (), index }, |()| {
         AcceptedBody::new()

@@ -193,3 +193,14 @@ impl SigningKey {
         self.revoked_at.0.is_some()
     }
 }
+
+/// The search for an erased account's address among guests, requesters and visitors.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct AddressSearch {
+    pub(crate) address_hash: [u8; 32],
+    /// The log index of the erasure. Whoever names the address later has had it from elsewhere.
+    pub(crate) index: u64,
+    /// The last booking and the last visitor that were looked at.
+    pub(crate) booking: Option<(UserId, crate::ids::BookingId)>,
+    pub(crate) visitor: Option<crate::ids::VisitorId>,
+}

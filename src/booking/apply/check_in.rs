@@ -25,6 +25,7 @@ use crate::{
         timer::{Timer, TimerKind},
     },
     ledger::EventKind,
+    meetings::question::{Answer, check_answers},
     reply::{Kind, Outcome, Refusal},
 };
 
@@ -102,8 +103,10 @@ impl Entry<'_> {
         desk: DeskId,
         code: DeskCode,
         placement: &Placement,
+        answers: Option<Vec<Answer>>,
     ) -> Result<Outcome, Refusal> {
         check_coherent(placement)?;
+        check_answers(answers.as_deref())?;
         let now = self.now();
         let own = self.own_booking_at(desk, code)?;
         let is_due = |it: &Booking| {
@@ -122,7 +125,7 @@ impl Entry<'_> {
             (Err(_), Some(later)) => return self.check_in_to(later),
             (admitted, _) => admitted?,
         };
-        let booking = self.create(&admitted, Draft::default());
+        let booking = self.create(&admitted, Draft::answering(answers));
         Ok(Outcome::Booking(self.mark_checked_in(booking)))
     }
 

@@ -45,7 +45,11 @@ struct Booked {
 }
 
 impl Entry<'_> {
-    pub(super) fn create_group(&mut self, seats: &[Seat]) -> Result<Outcome, Refusal> {
+    pub(super) fn create_group(
+        &mut self,
+        seats: &[Seat],
+        answers: Option<Vec<Answer>>,
+    ) -> Result<Outcome, Refusal> {
         let first = seats.first().filter(|_| seats.len() <= MAX_SEATS);
         let first = first.ok_or(Refusal::Invalid(Invalid::Seats))?;
         let organiser = user_booked_for(self.store, self.actor, None, first.desk)?;
@@ -60,10 +64,11 @@ impl Entry<'_> {
             is_discreet: false,
         });
         let parts: Vec<Part<'_>> = parts.collect();
+        check_answers(answers.as_deref())?;
         let id = GroupId::assigned(self.stamp.index, self.next_ordinal);
         let draft = Draft {
             group: Some(id),
-            ..Draft::default()
+            ..Draft::answering(answers)
         };
         let booked = self.book_all(space, &parts, &draft);
         let bookings =
@@ -195,13 +200,13 @@ impl Entry<'_> {
         let result = self.atomically(|entry| {
             entry.ordinal();
             let booked = entry.book_parts(space, parts, draft).map_err(Err)?;
-            if entry.refunded.is_empty() {
+            if entry.refunded.is_empty() || format::refunds_after_all_parts(entry.stamp.format) {
                 return Ok(booked.into_iter().map(|it| it.booking).collect());
             }
             Err(Ok(booked))
         });
         result.or_else(|unfinished| {
-            // What a team gets back is passed on after each booking, and changes none of the verdicts.
+            // Older formats pass on what a team gets back after each booking. That changes none of the verdicts.
             let booked = unfinished?;
             self.ordinal();
             let book = |it: &Booked| {

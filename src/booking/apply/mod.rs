@@ -38,6 +38,7 @@ mod ledger;
 mod mail;
 mod meetings;
 mod memberships;
+mod preview;
 mod reminders;
 mod removal;
 mod running;
@@ -68,6 +69,7 @@ use crate::{
 use accounts::Opening;
 use bookings::{Destination, Patch};
 use keys::answer::Answer;
+pub use preview::{Preview, preview};
 use waitlist_promotion::Promotion;
 
 /// Housekeeping is done by every entry whose index is a multiple of this.
@@ -468,7 +470,8 @@ impl<'a> Entry<'a> {
                 wanted,
                 placements,
                 hold,
-            } => self.join_waitlist(for_user, wanted, placements, hold),
+                answers,
+            } => self.join_waitlist(for_user, wanted, placements, hold, answers.0),
             Command::LeaveWaitlist { wait } => self.leave_waitlist(wait),
             Command::ConfirmHold { wait } => self.confirm_hold(wait),
             Command::ResolveWaitlist { space, waits } => self.resolve_waitlist(space, waits),
@@ -477,9 +480,10 @@ impl<'a> Entry<'a> {
                 desk,
                 code,
                 placement,
+                answers,
                 ..
-            } => self.book_at_desk(desk, code, &placement),
-            Command::CreateGroup { seats } => self.create_group(&seats),
+            } => self.book_at_desk(desk, code, &placement, answers.0),
+            Command::CreateGroup { seats, answers } => self.create_group(&seats, answers.0),
             Command::CancelGroup { group } => self.cancel_group(group),
             Command::CreateSeries {
                 for_user,

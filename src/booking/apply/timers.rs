@@ -72,6 +72,7 @@ impl Entry<'_> {
             TimerKind::Anonymize => self.anonymize_some(),
             TimerKind::ImageExpires => self.expire_image(timer),
             TimerKind::SweepReplies => self.sweep_replies(),
+            TimerKind::EraseAddress => self.continue_address_erasure(UserId::from_number(timer.id)),
             TimerKind::NextPlan => self.begin_next_plan(UserId::from_number(timer.id)),
             TimerKind::RequestExpires => self.expire_request(timer),
             TimerKind::IndexStaff => self.index_some_staff(timer),

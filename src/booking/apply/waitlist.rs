@@ -18,12 +18,14 @@ use crate::{
         },
     },
     command::Actor,
+    format::{self, Added},
     ids::{BookingId, SpaceId, UserId, WaitId, ZoneId},
     keys::{
         self,
         timer::{Timer, TimerKind},
     },
     ledger::{EndOfWait, EventKind},
+    meetings::question::{Answer, check_answers},
     reply::{Invalid, Kind, Outcome, Refusal},
     spaces::layout::{Desk, Hall},
 };
@@ -35,7 +37,9 @@ impl Entry<'_> {
         wanted: Wanted,
         placements: ZonePlacements,
         hold: bool,
+        answers: Option<Vec<Answer>>,
     ) -> Result<Outcome, Refusal> {
+        check_answers(answers.as_deref())?;
         placements.check()?;
         placements.all().try_for_each(check_coherent)?;
         if !is_within_bounds(&wanted) {
@@ -61,7 +65,10 @@ impl Entry<'_> {
         }
         self.check_waits_once(user, &wanted, &placements)?;
         self.check_room(user, hall.space)?;
+        let by_staff =
+            format::trusts_waits_by_staff(self.stamp.format) && self.actor != Actor::Member(user);
         let wait = Wait {
+            by_staff: Added(by_staff.then_some(())),
             id: WaitId::assigned(self.stamp.index, self.ordinal()),
             user,
             space: hall.space,
@@ -72,6 +79,9 @@ impl Entry<'_> {
             held: None,
         };
         self.save_wait(&wait);
+        if let Some(answers) = answers {
+            keys::WAIT_ANSWERS.put(self.store, wait.id, &answers);
+        }
         keys::WAIT_OF_USER.put(self.store, (user, wait.id), &passed_over);
         self.arm(ends(&wait));
         self.record(
@@ -86,7 +96,7 @@ impl Entry<'_> {
         Ok(Outcome::Waiting(wait))
     }
 
-    fn hall_of(&self, wanted: &Wanted) -> Result<Hall, Refusal> {
+    pub(super) fn hall_of(&self, wanted: &Wanted) -> Result<Hall, Refusal> {
         let space = keys::HALL_BY_ID.get(self.store, wanted.hall);
         let hall = space.and_then(|space| keys::HALL.get(self.store, (space, wanted.hall)));
         let hall = hall.ok_or(Refusal::NotFound(Kind::Hall))?;
@@ -97,7 +107,7 @@ impl Entry<'_> {
         Ok(hall)
     }
 
-    fn desks_of(&self, hall: &Hall, wanted: &Wanted) -> Vec<Desk> {
+    pub(super) fn desks_of(&self, hall: &Hall, wanted: &Wanted) -> Vec<Desk> {
         match wanted.desk {
             Some(desk) => keys::DESK
                 .get(self.store, desk)
@@ -301,6 +311,9 @@ impl Entry<'_> {
 
     pub(super) fn forget_wait(&mut self, wait: &Wait) {
         keys::WAIT.delete(self.store, wait.id);
+        if format::takes_answers_everywhere(self.stamp.format) {
+            keys::WAIT_ANSWERS.delete(self.store, wait.id);
+        }
         keys::wait_of_space::delete(self.store, wait.space, wait.id);
         keys::WAIT_OF_USER.delete(self.store, (wait.user, wait.id));
         self.disarm(ends(wait));

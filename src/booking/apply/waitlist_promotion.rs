@@ -526,7 +526,7 @@ impl Entry<'_> {
         };
         let (store, by_staff) = (
             reads.reader(self.store),
-            Authority::of(&user).manages(desk.space),
+            wait.by_staff.0.is_some() || Authority::of(&user).manages(desk.space),
         );
         let admission = self.admission_of_wait(&store, wait.user, by_staff);
         let case = admission.case_at(desk, context, wait.placements.of(desk.zone));
@@ -547,7 +547,7 @@ impl Entry<'_> {
                 wait: wait.id,
                 until,
             }),
-            ..Draft::default()
+            ..Draft::answering(keys::WAIT_ANSWERS.get(self.store, wait.id))
         };
         let booking = self.create(&admitted, draft);
         self.settle_marked();

@@ -9,8 +9,10 @@
 use super::{booking::Booking, recurrence::Recurrence};
 use crate::{
     command::{MoveTo, Placement},
+    format::Added,
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
+    meetings::question::Answer,
     reply::Refusal,
     text::{Email, Title},
 };
@@ -68,6 +70,8 @@ pub struct SeriesChange {
     pub moves: Vec<(BookingId, MoveTo)>,
     /// `Some(None)` removes the titles.
     pub title: Option<Option<Title>>,
+    /// All answers from now on.
+    pub answers: Added<9, Vec<Answer>>,
 }
 
 impl SeriesChange {

@@ -40,6 +40,8 @@ pub struct Wait {
     pub created_at: Instant,
     /// The current hold, if any.
     pub held: Option<Held>,
+    /// Set if staff of the space made it, so that its booking needs no approval.
+    pub by_staff: Added<9, ()>,
 }
 
 /// A desk that is held for a waitlist entry.

@@ -29,3 +29,12 @@ pub(crate) fn of_user(store: &dyn Store, user: UserId, limit: usize) -> Vec<Book
     let entries = TABLE.entries_of(store, user, None, limit);
     entries.into_iter().map(|(id, _)| id).collect()
 }
+
+/// At most `limit` texts of all users, after this one.
+pub(crate) fn after(
+    store: &dyn Store,
+    after: Option<(UserId, BookingId)>,
+    limit: usize,
+) -> Vec<((UserId, BookingId), BookingInfo)> {
+    TABLE.paired_entries(store, after, limit)
+}

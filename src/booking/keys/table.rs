@@ -210,6 +210,25 @@ impl<A: Part + Copy, B: Part, V: Serialize + DeserializeOwned> Table<(A, B), V> 
         entries(&self.scan(store, &first, after, Order::Ascending, limit))
     }
 
+    /// As [`Self::list`], with both parts of each key.
+    pub(crate) fn paired_entries(
+        &self,
+        store: &dyn Store,
+        after: Option<(A, B)>,
+        limit: usize,
+    ) -> Vec<((A, B), V)>
+    where
+        A: Number,
+        B: Number,
+    {
+        let pairs = self.scan(store, &(), after, Order::Ascending, limit);
+        let entry = |(key, value): &Pair| {
+            let first = A::from_number(number_at(key, 1));
+            ((first, last_part(key)), super::read(key, value))
+        };
+        pairs.iter().map(entry).collect()
+    }
+
     /// All values whose keys start with `first`, where `apply` keeps those few.
     pub(crate) fn all_of(&self, store: &dyn Store, first: A) -> Vec<V> {
         self.list_of(store, first, None, usize::MAX)

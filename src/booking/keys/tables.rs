@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     accounts::{
-        account::{Credential, Session, SigningKey, User},
+        account::{AddressSearch, Credential, Session, SigningKey, User},
         invite::Invite,
         second_factor::SecondFactor,
         sso::Provider,
@@ -32,7 +32,7 @@ use crate::{
     instant::{Instant, Interval, UtcDay},
     ledger::Head,
     mail::{FailedEmail, MailOutbox, Preferences},
-    meetings::{attendee::Attendee, device::Device, visitor::Visitor},
+    meetings::{attendee::Attendee, device::Device, question::Answer, visitor::Visitor},
     memberships::{
         charges::{Day, Quantities},
         pass::Pass,
@@ -160,6 +160,10 @@ pub(crate) const ATTENDEE: Table<(BookingId, u16), Attendee> = Table::new(0xc6);
 pub(crate) const BOOKING_OF_ATTENDEE: Index<(UserId, BookingId)> = Index::new(0xc7);
 /// The keys of the attendees with this address and no account, newest first.
 pub(crate) const OUTSIDER: Table<Email, Vec<(BookingId, u16)>> = Table::new(0xcd);
+/// They are apart from the entry, which stored replies and lists hold whole.
+pub(crate) const WAIT_ANSWERS: Table<WaitId, Vec<Answer>> = Table::new(0xce);
+/// The erased accounts whose address is still being searched for.
+pub(crate) const ADDRESS_SEARCH: Table<UserId, AddressSearch> = Table::new(0xcf);
 pub(crate) const VISITOR: Table<VisitorId, Visitor> = Table::new(0xc8);
 pub(crate) const VISITOR_OF_DAY: Index<((SpaceId, UtcDay), VisitorId)> = Index::new(0xc9);
 pub(crate) const VISITOR_OF_HOST: Index<(UserId, VisitorId)> = Index::new(0xca);

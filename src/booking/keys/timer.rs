@@ -33,6 +33,8 @@ pub(crate) enum TimerKind {
     ImageExpires = 24,
     /// Removes expired replies after an erasure. The id is 0.
     SweepReplies = 32,
+    /// Searches on for an erased account's address. The id is the user's.
+    EraseAddress = 33,
     /// Gives a user their next plan. The id is the user's.
     NextPlan = 40,
     /// Deletes an invitation to a team. The id is the invitation's.
@@ -111,6 +113,7 @@ fn read(key: &[u8]) -> Timer {
             17 => TimerKind::Anonymize,
             24 => TimerKind::ImageExpires,
             32 => TimerKind::SweepReplies,
+            33 => TimerKind::EraseAddress,
             40 => TimerKind::NextPlan,
             41 => TimerKind::TeamInvitationExpires,
             48 => TimerKind::RequestExpires,

@@ -201,7 +201,7 @@ pub enum Trouble {
     },
     /// The mail server does not take it.
     Refused {
-        /// Its reply code; [`NO_REPLY`] if Mesto itself refused, because too many emails wait for an unverified address.
+        /// Its reply code; [`NO_REPLY`] if Mesto itself refused, because too many emails wait that are over a rate limit.
         code: u16,
     },
     /// It cannot be put into the form of a mail: the address is of no use.

@@ -4,6 +4,7 @@
 //! outsiders: the stored name and address, the daily limit on emails, and the time of erasure. Only the delivery differs.
 
 use crate::{
+    format::Added,
     ids::UserId,
     instant::Instant,
     reply::{Invalid, Refusal},
@@ -51,6 +52,8 @@ pub struct Attendee {
     /// Whether that limit was reached at the last change.
     pub missed_change: bool,
     pub arrived_at: Option<Instant>,
+    /// Set if they had declined when they were removed. Listing them again does not invite them.
+    pub had_declined: Added<9, ()>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -13,6 +13,8 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 pub const MAX_QUESTIONS: usize = 5;
+/// Begins the keys of questions that are made on the pages.
+pub const GENERATED_KEY_PREFIX: &str = "question_";
 pub const MAX_OPTIONS: usize = 20;
 /// The room that a space's record needs beside its details.
 const RECORD_OVERHEAD_BYTES: usize = 64;
@@ -46,6 +48,17 @@ named! { QuestionKind:
 
 impl QuestionKind {
     pub const ALL: [Self; 4] = [Self::Text, Self::Number, Self::Checkbox, Self::Choice];
+}
+
+impl Question {
+    /// Whether a stored answer is one to this question. Keys that the pages made were once numbered within each space and zone,
+    /// so those prove nothing without the label.
+    #[must_use]
+    pub fn is_answered_by(&self, answer: &Answer) -> bool {
+        let number = self.key.as_str().strip_prefix(GENERATED_KEY_PREFIX);
+        self.key == answer.key
+            && (number.is_none_or(|it| it.len() > 2) || self.label == answer.label)
+    }
 }
 
 /// An answer. It keeps the label that its question had.

@@ -58,8 +58,8 @@ pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
     desk_blocked, desk_code, desk_occupied, desks_of_hall, desks_of_space, free_desks_changed_at,
     hall, halls, layouts_changed_at, names_digest, number_of_desks, occupied, occupied_among,
-    space, space_at_desk, space_by_id_or_slug, space_id, spaces, spaces_in_use, zone_rules,
-    zone_rules_of_space,
+    questions_at, space, space_at_desk, space_by_id_or_slug, space_id, spaces, spaces_in_use,
+    zone_rules, zone_rules_of_space,
 };
 pub(crate) use sso::vouched_address;
 pub use sso::{

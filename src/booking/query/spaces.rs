@@ -12,6 +12,7 @@ use crate::{
     ids::{BlockId, DeskId, HallId, SpaceId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
     keys,
+    meetings::question::Question,
     spaces::{
         block::Block,
         layout::{Desk, Hall, Space, ZoneRules, digest_of_names},
@@ -314,6 +315,21 @@ pub fn alternatives<'a>(
     near.retain(|other| other.kind == desk.kind);
     near.sort_by_cached_key(|other| (distance_squared(desk, other), other.id));
     near.into_iter().filter(is_free)
+}
+
+/// The questions of a desk's zone, or else of its space.
+#[must_use]
+pub fn questions_at(store: &dyn Store, desk: &Desk) -> Vec<Question> {
+    let own = zone_rules(store, desk).and_then(|it| it.own_questions().cloned());
+    let of_space = || {
+        Some(
+            keys::space::get_shared(store, desk.space)?
+                .details
+                .questions()
+                .to_vec(),
+        )
+    };
+    own.or_else(of_space).unwrap_or_default()
 }
 
 /// When a desk is blocked, in order of start; some blocks that have ended may be among them.

@@ -4,7 +4,7 @@ use axum::extract::{Path, RawQuery};
 use maud::html;
 use mesto_api::problem::Problem;
 use mesto_booking::ids::UserId;
-use mesto_service::Failure;
+use mesto_service::{Failure, bookings::booking::NewDetails};
 
 use super::{
     blocks::place,
@@ -18,7 +18,6 @@ use super::{
 use crate::{
     PageResult,
     bookings::day_form::{self, Values},
-    memberships::overage,
     shared::{
         calls::write,
         date_bar, dates, empty,
@@ -112,14 +111,17 @@ pub(crate) async fn create(
         let user = picked(&staff_ctx, &space, &form, "user").await?;
         let mut wanted = day_form::wanted(ctx, caller, &space, &value).await?;
         wanted.user = Some(user);
-        if let Some(warning) = overage::warning(ctx, &form, &overage::of_new(&wanted, false)).await
-        {
-            return Ok(warning);
-        }
         let keyed = form.write();
-        let booked = write(|| ctx.service().book(caller, &keyed, wanted))
-            .await
-            .0?;
+        let answered = NewDetails {
+            answers: form.answers(),
+            ..NewDetails::default()
+        };
+        let booked = write(|| {
+            ctx.service()
+                .book(caller, &keyed, form.channel(), wanted, &answered)
+        })
+        .await
+        .0?;
         let details = &booked.value.details;
         let date = dates::local_date(details.booking.interval.starts(), &details.time_zone);
         let day = links::with_query(

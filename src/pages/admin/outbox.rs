@@ -96,7 +96,7 @@ fn row(ctx: &PageContext, shown: &ShownEmail) -> Markup {
     );
     let reason = match failed.trouble {
         Trouble::Postponed { code: NO_REPLY } => locale.t("trouble-unsent"),
-        Trouble::Refused { code: NO_REPLY } => locale.t("trouble-unverified"),
+        Trouble::Refused { code: NO_REPLY } => locale.t("trouble-rate-limit"),
         Trouble::Postponed { code } => {
             locale.t_with("trouble-postponed", &[("code", code.to_string().into())])
         }

@@ -92,9 +92,16 @@ pub(super) async fn submit(
         Action::CheckIn => write(|| service.undo_check_in(caller, &keyed, id)).await.0,
         Action::Cancel => {
             let cancelled = read(|consistency| service.booking(caller, consistency, id)).await?;
-            write(|| service.restore_booking(caller, &keyed, &cancelled.indexed.value.details))
-                .await
-                .0
+            write(|| {
+                service.restore_booking(
+                    caller,
+                    &keyed,
+                    form.channel(),
+                    &cancelled.indexed.value.details,
+                )
+            })
+            .await
+            .0
         }
     };
     let undone = undone.map_err(|failure| PageError::of_form(failure, ctx, &form))?;

@@ -22,6 +22,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
+    bookings::booking::NewDetails,
     bookings::{booking::DetailsEdit, dry_run::DryRunQuery},
     spaces::{
         day::{Day, WhichDay},
@@ -32,12 +33,13 @@ use mesto_service::{
 use super::{
     guests,
     running::kept_start,
-    title::{book_again, move_again, title_input},
+    title::{book_again, title_input},
     waitlist,
 };
 use crate::{
     PageError, PageResult,
     meetings::details::{Asked, is_about_details},
+    meetings::questions,
     memberships::{allowances, overage},
     shared::{
         calls::{read, write},
@@ -423,17 +425,17 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     };
     let wanted = request.parse()?;
     let asked = Asked::at(&ctx, wanted.desk).await;
-    let (info, answers) = match Asked::info(&form) {
-        Ok(info) => (info, asked.answers(&form)),
+    let details = match Asked::info(&form) {
+        Ok(info) => NewDetails {
+            info,
+            answers: asked.answers(&form),
+        },
         Err(failure) => return book_again(&ctx, &form, &asked, failure),
     };
-    if let Some(warning) = overage::warning(&ctx, &form, &overage::of_new(&wanted, false)).await {
-        return Ok(warning);
-    }
     let keyed = form.write();
     let call = || {
         ctx.service()
-            .book_answering(&caller, &keyed, wanted, (&info, &answers))
+            .book(&caller, &keyed, form.channel(), wanted, &details)
     };
     let (booked, waited) = write(call).await;
     match booked {
@@ -462,41 +464,23 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
     let mut wanted = change.parse(id, form.text("version").parse().ok())?;
     let local = mesto_service::Consistency::LOCAL;
     let known = ctx.service().booking_with_place(&caller, local, id).await;
-    let stored = known
-        .as_ref()
-        .map(|it| it.value.shown.details.answers.clone())
-        .unwrap_or_default();
     if let (Ok(known), Some(desk)) = (known, wanted.desk) {
         wanted.starts_at = wanted
             .starts_at
             .map(|picked| kept_start(&known.value, desk, picked));
     }
-    let dry_run = DryRunQuery {
-        user: None,
-        for_guest: false,
-        moving: Some(id),
-        desk: wanted.desk,
-        spans: Vec::from_iter(wanted.starts_at.map(|at| (at, wanted.ends_at))),
-    };
-    if let Some(warning) = overage::warning(&ctx, &form, &dry_run).await {
-        return Ok(warning);
-    }
     let keyed = form.write();
-    let asked = match wanted.desk {
-        Some(desk) => Asked::at(&ctx, desk).await,
-        None => Asked::default(),
-    };
     let edit = DetailsEdit {
-        answers: form.optional("answered").map(|_| asked.answers(&form)),
+        answers: questions::changed(&form),
         ..DetailsEdit::default()
     };
-    let call = || ctx.service().change_booking(&caller, &keyed, wanted, &edit);
+    let call = || {
+        ctx.service()
+            .change_booking(&caller, &keyed, form.channel(), wanted, &edit)
+    };
     let (moved, waited) = write(call).await;
     match moved {
         Ok(_) => Ok(done(id, "moved", waited)),
-        Err(failure @ Failure::Fields(_)) if is_about_details(&failure) => {
-            move_again(&ctx, &form, (&asked, &stored), failure)
-        }
         Err(failure) => conflict_page(&ctx, &form, failure, &wanted_of(&request), Some(id)).await,
     }
 }
@@ -609,7 +593,7 @@ pub(crate) async fn conflict_page(
                                 input type="hidden" name="starts_at" value=(from);
                                 input type="hidden" name="ends_at" value=(to);
                                 @if let Some(version) = form.optional("version") { input type="hidden" name="version" value=(version); }
-                                @for (name, value) in form.repeatable().into_iter().flatten().filter(|(name, _)| ["title", "attendees"].contains(name) || name.starts_with("answers/")) {
+                                @for (name, value) in form.pairs().filter(|(name, _)| ["title", "attendees", "answered"].contains(name) || name.starts_with("answers/")) {
                                     input type="hidden" name=(name) value=(value);
                                 }
                             button { (icon("check")) span { (locale.t_with("book-instead", &[("desk", label.clone().into())])) } }

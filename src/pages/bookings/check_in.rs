@@ -112,11 +112,12 @@ pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Fo
     let request = DeskCheckInRequest {
         code: form.text("code"),
         ends_at: form.optional("ends_at"),
+        answers: form.answers(),
     };
-    let (code, ends_at) = request.parse()?;
+    let scan = request.parse()?;
     let keyed = form.write();
     let service = ctx.service();
-    let call = || service.check_in_at_desk(&caller, &keyed, desk, code, ends_at);
+    let call = || service.check_in_at_desk(&caller, &keyed, form.channel(), desk, &scan);
     match write(call).await.0 {
         Ok(indexed) => {
             let booking = indexed.value.details.booking.id;

@@ -1,6 +1,5 @@
 //! Group booking pages: choosing desks near each other, then who sits where.
 
-use mesto_service::bookings::booking::NewBooking;
 use std::collections::BTreeSet;
 
 use axum::{
@@ -27,6 +26,7 @@ use mesto_service::{
     Failure,
     bookings::{groups::ShownGroup, my_bookings::BookingWithPlace, suggestions::Suggestion},
     collation::sorted_by_name,
+    meetings::questions::GivenAnswers,
 };
 
 use super::{picture, status_label};
@@ -34,13 +34,12 @@ use mesto_service::bookings::groups::NewGroup;
 
 use crate::{
     PageError, PageResult,
-    memberships::overage,
     shared::picker,
     shared::{
         calls::{read, write},
         context::PageContext,
         errors,
-        form::Form,
+        form::{ANSWER_PREFIX, Form},
         ignored_parameters::IgnoredParams,
         input::alert,
         layout::{NavItem, Page, icon, redirect},
@@ -89,7 +88,7 @@ pub(crate) async fn show(
         when.params.ignored.note("desk", desk.label.as_str());
     }
     if !lines.is_empty() {
-        return Ok(seats_page(&ctx, &when, &lines, None));
+        return Ok(seats_page(&ctx, &when, &lines, &GivenAnswers::new(), None));
     }
     let request = SuggestRequest {
         space: when.day.space.details.slug.to_string(),
@@ -229,6 +228,7 @@ fn seats_page(
     ctx: &PageContext,
     when: &SelectedTime,
     seats: &[SeatLine],
+    answers: &GivenAnswers,
     problem: Option<&Problem>,
 ) -> Response<Body> {
     let (locale, day) = (&ctx.locale, &when.day);
@@ -257,6 +257,7 @@ fn seats_page(
                     input type="hidden" name="starts_at" value=(links::instant(when.time.from));
                     input type="hidden" name="ends_at" value=(links::instant(when.time.to));
                     @for (number, seat) in seats.iter().enumerate() { (seat_line(ctx, number, seat)) }
+                    @for (key, value) in answers { input type="hidden" name={ (ANSWER_PREFIX) (key) } value=[value.as_str()]; }
                     button.main { (icon("check")) (locale.t_with("together-book", &count)) }
                 }
                 p { a href={ (others) "&seats=" (seats.len()) } { (locale.t_of("another-desk", DeskKind::Desk, &[])) } }
@@ -294,22 +295,6 @@ fn seat_line(ctx: &PageContext, number: usize, seat: &SeatLine) -> Markup {
     }
 }
 
-/// A colleague's overage is not the organiser's to know. The colleague's email says it, and the seat can be declined.
-async fn overage_of_own_seat(
-    ctx: &PageContext,
-    form: &Form,
-    wanted: &NewGroup,
-) -> Option<axum::response::Response> {
-    let own = wanted.seats.iter().find(|seat| seat.email.is_none())?;
-    let booking = NewBooking {
-        user: None,
-        desk: own.desk,
-        starts_at: wanted.starts_at,
-        ends_at: wanted.ends_at,
-    };
-    overage::warning(ctx, form, &overage::of_new(&booking, false)).await
-}
-
 /// Books all of them, or none.
 pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
@@ -317,15 +302,13 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
         starts_at: form.text("starts_at"),
         ends_at: form.optional("ends_at"),
         seats: seats_of(&form),
+        answers: form.answers(),
     };
     let keyed = form.write();
     let booked = match with_addresses(&ctx, &form).await {
         Ok(wanted) => {
             let service = ctx.service();
-            if let Some(warning) = overage_of_own_seat(&ctx, &form, &wanted).await {
-                return Ok(warning);
-            }
-            let call = || service.book_group(&caller, &keyed, &wanted);
+            let call = || service.book_group(&caller, &keyed, form.channel(), &wanted);
             write(call).await.0
         }
         Err(failure) => Err(failure),
@@ -352,6 +335,7 @@ async fn with_addresses(ctx: &PageContext, form: &Form) -> Result<NewGroup, Fail
         starts_at,
         ends_at,
         seats,
+        answers: form.answers(),
     }
     .parse()
 }
@@ -413,7 +397,13 @@ async fn conflicts_page(
         }
     });
     let lines: Vec<SeatLine> = lines.collect();
-    Ok(seats_page(ctx, &when, &lines, Some(&problem)))
+    Ok(seats_page(
+        ctx,
+        &when,
+        &lines,
+        &request.answers,
+        Some(&problem),
+    ))
 }
 
 /// A group that the visitor made.

@@ -8,7 +8,7 @@ use mesto_api::{
 };
 use mesto_booking::bookings::info::NewInfo;
 use mesto_booking::spaces::layout::{Desk, Space};
-use mesto_service::Failure;
+use mesto_service::{Failure, bookings::booking::NewDetails};
 
 use super::{
     book::done,
@@ -17,7 +17,6 @@ use super::{
 };
 use crate::{
     PageError, PageResult,
-    memberships::overage,
     shared::{
         calls::write,
         context::PageContext,
@@ -143,17 +142,19 @@ pub(crate) async fn create(ctx: PageContext, Path(space): Path<String>, form: Fo
         return page(&ctx, &space, &value, None).await;
     }
     let booked = async {
-        let info = info_of(&form)?;
+        let details = NewDetails {
+            info: info_of(&form)?,
+            answers: form.answers(),
+        };
         let (wanted, keyed) = (
             day_form::wanted(&ctx, &caller, &space, &value).await?,
             form.write(),
         );
-        if let Some(warning) = overage::warning(&ctx, &form, &overage::of_new(&wanted, true)).await
-        {
-            return Ok(warning);
-        }
-        let (booked, waited) =
-            write(|| ctx.service().book_with(&caller, &keyed, wanted, &info)).await;
+        let (booked, waited) = write(|| {
+            ctx.service()
+                .book(&caller, &keyed, form.channel(), wanted, &details)
+        })
+        .await;
         Ok(done(booked?.value.details.booking.id, "booked", waited))
     };
     match booked.await {

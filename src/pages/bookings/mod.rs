@@ -279,11 +279,18 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
     let details = first.value.details;
     let booking = &details.booking;
     let keyed = form.write();
-    let call = || ctx.service().restore_booking(&caller, &keyed, &details);
+    let call = || {
+        ctx.service()
+            .restore_booking(&caller, &keyed, form.channel(), &details)
+    };
     match write(call).await {
         (Ok(indexed), waited) => Ok(done(indexed.value.details.booking.id, "back", waited)),
         // An alternative would be booked for the viewer, not for the booking's user or guest.
-        (Err(failure), _) if booking.user != caller.user || booking.is_guest() => {
+        (Err(failure), _)
+            if booking.user != caller.user
+                || booking.is_guest()
+                || !matches!(failure, mesto_service::Failure::Refused(_)) =>
+        {
             Err(PageError::of_form(failure, &ctx, &form))
         }
         (Err(failure), _) => {

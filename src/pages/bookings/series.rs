@@ -21,7 +21,6 @@ use mesto_service::{Failure, RefusedPart, bookings::series::NewSeries};
 use super::week::Week;
 use crate::{
     PageError, PageResult,
-    memberships::overage,
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -317,12 +316,7 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let booked = match series_of(&ctx, &form).await {
         Ok(wanted) => {
             let service = ctx.service();
-            if let Some(warning) =
-                overage::warning_of(&ctx, &form, &service.series_uses(&caller, &wanted))
-            {
-                return Ok(warning);
-            }
-            let call = || service.book_series(&caller, &keyed, &wanted);
+            let call = || service.book_series(&caller, &keyed, form.channel(), &wanted);
             write(call).await.0
         }
         Err(failure) => Err(failure),
@@ -400,7 +394,7 @@ fn repeating(every: &str, first: LocalDate, is_ticked: impl Fn(usize) -> bool) -
 async fn conflicts_page(ctx: &PageContext, form: &Form, failure: Failure) -> PageResult {
     let parts = match &failure {
         Failure::Refused(refused) => refused.parts.clone(),
-        Failure::Fields(_) => Vec::new(),
+        Failure::Fields(_) | Failure::Questions(_) => Vec::new(),
         _ => return Err(PageError::of_form(failure, ctx, form)),
     };
     let problem = Problem::from(failure);

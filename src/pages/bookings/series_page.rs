@@ -216,12 +216,16 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
             .optional("end_time")
             .map(|it| it.replace("00:00", "24:00")),
         title: form.optional("title").map(Some),
+        answers: crate::meetings::questions::changed(&form),
     };
     let changed = async {
         let edit = request.parse()?;
-        write(|| ctx.service().change_series(&caller, &keyed, id, &edit))
-            .await
-            .0
+        write(|| {
+            ctx.service()
+                .change_series(&caller, &keyed, form.channel(), id, &edit)
+        })
+        .await
+        .0
     };
     after(&ctx, id, &form, changed.await.map(|_| "changed")).await
 }

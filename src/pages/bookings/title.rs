@@ -1,10 +1,9 @@
 //! A booking's title and guest on the pages: showing them, and changing the title.
 
-use crate::meetings::{details::Asked, questions};
+use crate::meetings::details::Asked;
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::info::parse_title, problem::Problem};
-use mesto_booking::meetings::question::Answer;
 use mesto_booking::{ids::BookingId, query::BookingDetails, text::Title};
 use mesto_service::{
     Failure,
@@ -122,30 +121,6 @@ pub(super) fn book_again(
     refused(ctx, &problem, &again)
 }
 
-/// The form that moves a booking, with the questions of the new desk and the answers that the booking has.
-pub(super) fn move_again(
-    ctx: &PageContext,
-    form: &Form,
-    (asked, stored): (&Asked, &[Answer]),
-    failure: Failure,
-) -> PageResult {
-    let problem = Problem::from(failure);
-    let given = form
-        .optional("answered")
-        .map_or_else(|| questions::stored(stored), |_| asked.answers(form));
-    let again = html! {
-        form.stack method="post" action=(form.path()) data-send {
-            (ctx.hidden_fields())
-            @for name in ["desk", "starts_at", "ends_at", "version"] { input type="hidden" name=(name) value=(form.text(name)); }
-            input type="hidden" name="answered" value="yes";
-            (questions::inputs(ctx, (&asked.questions, true), &given, Some(&problem)))
-            (asked.approval_note(ctx, "approval-again"))
-            button.main { (ctx.locale.t("save")) }
-        }
-    };
-    refused(ctx, &problem, &again)
-}
-
 /// Sets the title, or removes it if the field is blank.
 pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
     let caller = ctx.member()?.caller;
@@ -170,7 +145,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         ..DetailsEdit::default()
     };
     let (service, keyed) = (ctx.service(), form.write());
-    let call = || service.change_booking(&caller, &keyed, stays, &edit);
+    let call = || service.change_booking(&caller, &keyed, form.channel(), stays, &edit);
     match write(call).await {
         (Ok(_), waited) => Ok(done(id, "titled", waited)),
         (Err(failure), _) => Err(PageError::of_form(failure, &ctx, &form)),

@@ -173,12 +173,13 @@ pub(crate) async fn join(ctx: PageContext, form: Form) -> PageResult {
         ends_at: form.optional("ends_at"),
         hold: form.text("how") == "hold",
         user: None,
+        answers: form.answers(),
     };
     let wanted = request.parse()?;
     let keyed = form.write();
     let call = || {
         let (service, space) = (ctx.service(), request.space.as_deref());
-        service.join_waitlist(&caller, &keyed, space, &wanted)
+        service.join_waitlist(&caller, &keyed, form.channel(), space, &wanted)
     };
     match write(call).await.0 {
         Ok(_) => Ok(done("joined")),

@@ -14,7 +14,7 @@ use mesto_booking::{
 use mesto_service::{
     Failure,
     bookings::booking::{DetailsEdit, Move},
-    meetings::questions::GivenAnswers,
+    meetings::questions::{GivenAnswers, as_given},
 };
 
 use super::{attendees, questions};
@@ -104,10 +104,10 @@ impl Asked {
     /// The folded form that changes a booking's answers and attendees. It is open while a required answer is missing.
     pub(crate) fn editor(&self, ctx: &PageContext, details: &BookingDetails) -> Markup {
         let is_missing = self.questions.iter().any(|question| {
-            question.is_required && details.answers.iter().all(|it| it.key != question.key)
+            question.is_required && !details.answers.iter().any(|it| question.is_answered_by(it))
         });
         let inputs = html! {
-            (questions::inputs(ctx, (&self.questions, !self.is_staff), &questions::stored(&details.answers), None))
+            (questions::inputs(ctx, (&self.questions, !self.is_staff), &as_given(&self.questions, &details.answers), None))
             @if self.is_room { (attendees::input(ctx, &attendees::text(&details.attendees), None)) }
         };
         html! { @if self.is_room || !self.questions.is_empty() {
@@ -155,8 +155,10 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, sent: Form)
     let changed = async {
         let edit = DetailsEdit {
             title: None,
-            answers: Some(asked.answers(&sent))
-                .filter(|it| !asked.is_room || questions::differ(it, &details.answers)),
+            answers: Some(asked.answers(&sent)).filter(|_| {
+                !asked.is_room
+                    || questions::differ(&ctx.locale, &sent, &asked.questions, &details.answers)
+            }),
             attendees: asked
                 .is_room
                 .then(|| attendees::of_form(&sent))
@@ -169,7 +171,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, sent: Form)
             ends_at: None,
             expected_version: version,
         };
-        write(|| service.change_booking(&caller, &keyed, stays, &edit))
+        write(|| service.change_booking(&caller, &keyed, sent.channel(), stays, &edit))
             .await
             .0
     };
@@ -193,6 +195,7 @@ pub(crate) fn is_about_details(failure: &Failure) -> bool {
                 .iter()
                 .any(|own| it.pointer.starts_with(own))
         }),
+        Failure::Questions(_) => true,
         Failure::Refused(refused) => refused.refusal.code() == "over_capacity",
         _ => false,
     }

@@ -194,12 +194,18 @@ pub(crate) async fn create(
     };
     let requested = async {
         service
-            .request_room(&ctx.context, client, &space, &request.parse()?)
+            .request_room(
+                &ctx.context,
+                client,
+                form.channel(),
+                &space,
+                &request.parse()?,
+            )
             .await
     };
     match requested.await {
         Ok(_) => Ok(redirect("/requests/sent", Vec::new())),
-        Err(failure @ (Failure::Fields(_) | Failure::Refused(_))) => {
+        Err(failure @ (Failure::Fields(_) | Failure::Questions(_) | Failure::Refused(_))) => {
             page(
                 &ctx,
                 &space,

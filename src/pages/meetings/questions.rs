@@ -1,15 +1,65 @@
 //! A desk's questions in a form, and a booking's answers on a page.
 
+use axum::{body::Body, http::Response};
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
 use mesto_booking::meetings::question::{Answer, AnswerValue, Question, QuestionKind};
-use mesto_service::meetings::questions::{GivenAnswers, to_json};
+use mesto_service::{
+    Failure,
+    meetings::questions::{GivenAnswers, OpenQuestions, as_given},
+};
 use serde_json::Value;
 
-use crate::shared::{context::PageContext, errors, form::Form, input::Input, locale::Locale};
+use crate::shared::{
+    context::PageContext,
+    errors,
+    form::{ANSWER_PREFIX, Form},
+    input::{Input, alert},
+    layout::{NavItem, Page},
+    locale::Locale,
+};
+
+/// The field of a form that has asked the questions of a booking's new desk.
+const ANSWERED: &str = "answered";
+
+/// The page that asks the questions which a form has left open, and sends the form again with the answers.
+pub(crate) fn page(ctx: &PageContext, form: &Form, open: &OpenQuestions) -> Response<Body> {
+    let problem = Problem::from(Failure::Fields(open.errors.clone()));
+    // Somebody who has not seen the questions has made no mistake.
+    let was_asked = form.optional(ANSWERED).is_some() || !form.answers().is_empty();
+    let wrong = was_asked.then_some(&problem);
+    let kept = form
+        .pairs()
+        .filter(|(name, _)| *name != ANSWERED && !name.starts_with(ANSWER_PREFIX));
+    let title = ctx.locale.t("details-answer");
+    let main = html! {
+        section.narrow #questions {
+            h1 { (title) }
+            (alert(ctx, wrong))
+            form.stack method="post" action=(form.path()) data-send {
+                input type="hidden" name="form" value=(ctx.csrf_token());
+                @for (name, value) in kept { input type="hidden" name=(name) value=(value); }
+                input type="hidden" name=(ANSWERED) value="yes";
+                (inputs(ctx, (&open.questions, true), &open.given, wrong))
+                div.actions {
+                    button.main { (ctx.locale.t("go-on")) }
+                    a.button href=(ctx.back()) { (ctx.locale.t("back")) }
+                }
+            }
+        }
+    };
+    Page::new(title, NavItem::Find, main)
+        .status(problem.code().status())
+        .show(ctx)
+}
+
+/// The answers of a form that changes a booking, if it has asked for any.
+pub(crate) fn changed(form: &Form) -> Option<GivenAnswers> {
+    form.optional(ANSWERED).map(|_| form.answers())
+}
 
 fn field_name(question: &Question) -> String {
-    format!("answers/{}", question.key)
+    format!("{ANSWER_PREFIX}{}", question.key)
 }
 
 /// The answers in a form.
@@ -28,28 +78,28 @@ pub(crate) fn given(form: &Form, questions: &[Question]) -> GivenAnswers {
     questions.iter().map(answer).collect()
 }
 
-/// The stored answers, to fill a form with.
-pub(crate) fn stored(answers: &[Answer]) -> GivenAnswers {
-    answers
-        .iter()
-        .map(|it| (it.key.to_string(), to_json(&it.value)))
-        .collect()
-}
-
 /// Whether a form changes any stored answer. If not, the answers to questions that have been removed since can stay.
-pub(crate) fn differ(given: &GivenAnswers, answers: &[Answer]) -> bool {
-    let stored = stored(answers);
-    given
-        .iter()
-        .any(|(key, value)| as_text(Some(value)) != as_text(stored.get(key)))
+pub(crate) fn differ(
+    locale: &Locale,
+    form: &Form,
+    questions: &[Question],
+    answers: &[Answer],
+) -> bool {
+    let stored = as_given(questions, answers);
+    let mut given = given(form, questions).into_iter();
+    given.any(|(key, value)| as_text(locale, Some(&value)) != as_text(locale, stored.get(&key)))
 }
 
-fn as_text(answer: Option<&Value>) -> String {
+fn as_text(locale: &Locale, answer: Option<&Value>) -> String {
     match answer {
         Some(Value::String(text)) => text.clone(),
         None | Some(Value::Null | Value::Bool(false)) => String::new(),
-        Some(other) => other.to_string(),
+        Some(other) => number(locale, &other.to_string()),
     }
+}
+
+fn number(locale: &Locale, json: &str) -> String {
+    json.replace('.', &locale.decimal_mark().to_string())
 }
 
 /// With `is_strict`, the browser asks for the required answers.
@@ -70,7 +120,7 @@ fn input(
     problem: Option<&Problem>,
 ) -> Markup {
     let (name, required) = (field_name(question), question.is_required && is_strict);
-    let value = as_text(given);
+    let value = as_text(&ctx.locale, given);
     let label = if question.is_required {
         question.label.to_string()
     } else {
@@ -88,7 +138,7 @@ fn input(
         html! { @if let Some(error) = wrong { p.wrong { (errors::field(&ctx.locale, error)) } } };
     match question.kind {
         QuestionKind::Checkbox => html! {
-            label.check { input type="checkbox" name=(name) value="yes" required[required] checked[given == Some(&Value::Bool(true))]; span { (question.label) } }
+            label.check { input type="checkbox" name=(name) value="yes" required[required] checked[!value.is_empty()]; span { (question.label) } }
             (wrong)
         },
         QuestionKind::Choice => html! {
@@ -116,7 +166,7 @@ fn input(
 pub(crate) fn value(locale: &Locale, answer: &Answer) -> String {
     match &answer.value {
         AnswerValue::Text(text) => text.to_string(),
-        AnswerValue::Number(number) => number.to_string(),
+        AnswerValue::Number(json) => number(locale, json.as_str()),
         AnswerValue::Checkbox(is_ticked) => {
             locale.t(if *is_ticked { "zone-yes" } else { "zone-no" })
         }

@@ -3,9 +3,9 @@
 use axum::extract::{Path, RawQuery};
 use maud::html;
 use mesto_api::problem::Problem;
-use mesto_service::{Failure, memberships::my_team::MyTeam};
+use mesto_service::{Failure, bookings::booking::NewDetails, memberships::my_team::MyTeam};
 
-use super::{overage, team};
+use super::team;
 use crate::{
     PageError, PageResult,
     bookings::day_form::{self, Values},
@@ -86,16 +86,19 @@ pub(crate) async fn create(ctx: PageContext, Path(space): Path<String>, form: Fo
         })?;
         let mut wanted = day_form::wanted(&ctx, &caller, &space, &value).await?;
         wanted.user = Some(user.id);
-        if let Some(warning) = overage::warning(&ctx, &form, &overage::of_new(&wanted, false)).await
-        {
-            return Ok(warning);
-        }
         let keyed = form.write();
-        let details = write(|| ctx.service().book(&caller, &keyed, wanted))
-            .await
-            .0?
-            .value
-            .details;
+        let answered = NewDetails {
+            answers: form.answers(),
+            ..NewDetails::default()
+        };
+        let details = write(|| {
+            ctx.service()
+                .book(&caller, &keyed, form.channel(), wanted, &answered)
+        })
+        .await
+        .0?
+        .value
+        .details;
         let text = ctx.locale.t_with(
             "notice-booked",
             &[

@@ -25,12 +25,15 @@ use super::{
     links,
     locale::Locale,
 };
+use crate::{meetings::questions, memberships::overage};
 
-/// Why a handler returns no page: an error, or a redirect.
+/// Why a handler does not return its own page.
 #[derive(Debug)]
 pub enum PageError {
     Problem(Box<Problem>, Option<Box<RetryForm>>),
     Redirect(String),
+    /// A page that asks something before the form is sent again.
+    Question(Box<Response<Body>>),
 }
 
 /// A form that can be sent again as it was.
@@ -45,6 +48,15 @@ impl PageError {
     /// A failure of a form, which may be sent again where that can help.
     #[must_use]
     pub fn of_form(failure: Failure, ctx: &PageContext, form: &Form) -> Self {
+        match &failure {
+            Failure::Overage(uses) => {
+                return Self::Question(overage::warning(ctx, form, uses).into());
+            }
+            Failure::Questions(open) => {
+                return Self::Question(questions::page(ctx, form, open).into());
+            }
+            _ => {}
+        }
         let pairs = form.repeatable().map(|pairs| {
             pairs
                 .map(|(name, value)| (name.to_owned(), value.to_owned()))
@@ -83,6 +95,7 @@ impl IntoResponse for PageError {
                 }
                 response
             }
+            Self::Question(page) => *page,
             Self::Redirect(to) => layout::redirect(&to, Vec::new()),
         }
     }

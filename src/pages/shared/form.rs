@@ -16,7 +16,9 @@ use mesto_api::{
     problem::{Code, Problem},
 };
 use mesto_booking::Fingerprint;
-use mesto_service::{Context, IdempotencyKey, Write};
+use mesto_service::{
+    Context, IdempotencyKey, Write, bookings::channel::Channel, meetings::questions::GivenAnswers,
+};
 
 use super::{context::PageContext, csrf};
 
@@ -28,6 +30,11 @@ const KEY_BYTES_MAX: usize = 64;
 /// Begins the name of a field that holds the hash of an uploaded file.
 const FILE_PREFIX: &str = "file:";
 
+/// Begins the name of a field that answers a question. The rest is the question's key.
+pub(crate) const ANSWER_PREFIX: &str = "answers/";
+/// The field of a form that has shown the warning of overage.
+pub(crate) const OVERAGE_ACCEPTED: &str = "overage";
+
 /// A form that was sent from one of our pages.
 #[derive(Debug, Clone)]
 pub struct Form {
@@ -35,6 +42,7 @@ pub struct Form {
     path: String,
     key: String,
     page: String,
+    decimal_mark: char,
     fields: BTreeMap<String, Vec<String>>,
 }
 
@@ -78,12 +86,35 @@ impl Form {
     pub fn repeatable(&self) -> Option<impl Iterator<Item = (&str, &str)>> {
         let mut names = self.fields.keys();
         let is_lost = names.any(|name| is_secret(name) || name.starts_with(FILE_PREFIX));
+        (!is_lost).then(|| self.pairs())
+    }
+
+    /// Every field but the CSRF token, for a page that asks something and then sends the form again.
+    pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         let pairs = self.fields.iter().flat_map(|(name, values)| {
             values
                 .iter()
                 .map(move |value| (name.as_str(), value.as_str()))
         });
-        (!is_lost).then(|| pairs.chain([("key", self.key.as_str()), ("page", self.page.as_str())]))
+        pairs.chain([("key", self.key.as_str()), ("page", self.page.as_str())])
+    }
+
+    /// What the service must know of a form that books.
+    #[must_use]
+    pub fn channel(&self) -> Channel {
+        Channel::Form {
+            accepts_overage: self.optional(OVERAGE_ACCEPTED).is_some(),
+            decimal_mark: self.decimal_mark,
+        }
+    }
+
+    /// The answers to a desk's questions, as they were typed.
+    #[must_use]
+    pub fn answers(&self) -> GivenAnswers {
+        let answer = |(name, value): (&str, &str)| {
+            Some((name.strip_prefix(ANSWER_PREFIX)?.to_owned(), value.into()))
+        };
+        self.pairs().filter_map(answer).collect()
     }
 
     /// Returns the idempotency data that makes the write safe to send twice.
@@ -168,6 +199,7 @@ impl Form {
         }
         let key = key.chars().take(KEY_BYTES_MAX).collect();
         Ok(Self {
+            decimal_mark: ctx.locale.decimal_mark(),
             context: ctx.context,
             path,
             key,
@@ -189,11 +221,12 @@ fn opens_session(path: &str) -> bool {
 }
 
 fn is_password(name: &str) -> bool {
-    name.contains("password")
+    name.contains("password") && !name.starts_with(ANSWER_PREFIX)
 }
 
 fn is_secret(name: &str) -> bool {
-    is_password(name) || name.contains("code") || name.contains("secret")
+    let is_code = name.contains("code") || name.contains("secret");
+    is_password(name) || is_code && !name.starts_with(ANSWER_PREFIX)
 }
 
 #[cfg(test)]
@@ -213,6 +246,7 @@ mod tests {
             path: "/bookings".to_owned(),
             key: key.to_owned(),
             page: "/bookings".to_owned(),
+            decimal_mark: '.',
             fields,
         }
     }

@@ -57,6 +57,16 @@ pub struct Locale {
 }
 
 impl Locale {
+    /// The point or the comma. Spreadsheets separate columns with a semicolon exactly where it is the comma.
+    #[must_use]
+    pub fn decimal_mark(&self) -> char {
+        if self.t("csv-separator") == ";" {
+            ','
+        } else {
+            '.'
+        }
+    }
+
     /// The reader that a request speaks of.
     #[must_use]
     pub fn of(headers: &HeaderMap, uri: &Uri) -> Self {

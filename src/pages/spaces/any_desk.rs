@@ -4,13 +4,14 @@ use crate::{meetings::details::Asked, shared::layout::redirect};
 use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_booking::spaces::layout::{DeskKind, Space};
-use mesto_service::{Failure, bookings::booking::NewBooking, entropy::random};
+use mesto_service::{
+    Failure, bookings::booking::NewBooking, bookings::booking::NewDetails, entropy::random,
+};
 
 use super::{DeskState, find};
 use crate::{
     PageError, PageResult,
     bookings::{conflict_page, done},
-    memberships::overage,
     shared::{calls::write, context::PageContext, form::Form, links, notice::Notice},
 };
 
@@ -85,11 +86,17 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
             Vec::new(),
         ));
     }
-    if let Some(warning) = overage::warning(&ctx, &form, &overage::of_new(&wanted, false)).await {
-        return Ok(warning);
-    }
     let keyed = form.write();
-    match write(|| ctx.service().book(&caller, &keyed, wanted)).await {
+    let answered = NewDetails {
+        answers: form.answers(),
+        ..NewDetails::default()
+    };
+    match write(|| {
+        ctx.service()
+            .book(&caller, &keyed, form.channel(), wanted, &answered)
+    })
+    .await
+    {
         (Ok(booked), waited) => Ok(done(booked.value.details.booking.id, "booked", waited)),
         (Err(failure @ Failure::Refused(_)), _) => {
             let wanted = (

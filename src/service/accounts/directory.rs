@@ -149,7 +149,7 @@ impl<'a> Matcher<'a> {
 }
 
 /// Whether the caller of a read may search all accounts and open them.
-fn sees_members(view: &ReadView<'_>) -> bool {
+pub(crate) fn sees_members(view: &ReadView<'_>) -> bool {
     view.caller
         .is_none_or(|caller| may_search(view, caller.role))
 }

@@ -23,12 +23,15 @@ impl Service {
     /// Returns the ids and labels of bookable desks near this one, other than `but`. All rules are checked for the user that
     /// the question names; without a question, only the rules that are not about a person. Returns `None` if the desk does not
     /// exist or the question is not allowed.
+    ///
+    /// A room holds the attendees and their organiser. Without attendees, a smaller room than this one is the last resort.
     pub(crate) fn alternatives(
         &self,
         view: &ReadView<'_>,
         desk: DeskId,
         interval: Interval,
         question: Option<Question>,
+        attendees: usize,
         but: &BTreeSet<DeskId>,
     ) -> Option<Vec<(String, String)>> {
         let store = view.store;
@@ -45,18 +48,25 @@ impl Service {
             None => DeskFilter::for_anybody(view.judged()),
         };
         let mut placements = BTreeMap::new();
-        let could_be_had = |other: &&Desk| {
+        let mut could_be_had = |other: &&Desk| {
             let span = |_: &Schedule<'_>| (interval.starts(), interval.ends());
             let placed = placements.entry(other.zone);
             let placed = placed.or_insert_with(|| place_on(view, other.id, span).ok());
             placed.is_some_and(|placement| desk_filter.passes(other, &placement))
         };
-        let found = query::alternatives(store, &desk, surroundings, interval)
-            .filter(|other| !but.contains(&other.id))
-            .take(ALTERNATIVES_LOOKED_AT)
-            .filter(could_be_had)
-            .take(ALTERNATIVES_MAX)
-            .map(|desk| (desk.id.to_string(), desk.label.to_string()));
-        Some(found.collect())
+        let mut find = |people: usize| {
+            let near = query::alternatives(store, &desk, surroundings, interval)
+                .filter(|other| !but.contains(&other.id))
+                .filter(|other| other.capacity.0.is_none_or(|it| usize::from(it) >= people));
+            let found = near.take(ALTERNATIVES_LOOKED_AT).filter(&mut could_be_had);
+            let found = found.take(ALTERNATIVES_MAX);
+            Vec::from_iter(found.map(|desk| (desk.id.to_string(), desk.label.to_string())))
+        };
+        Some(match desk.capacity.0.filter(|_| attendees == 0) {
+            Some(capacity) => Some(find(capacity.into()))
+                .filter(|it| !it.is_empty())
+                .unwrap_or_else(|| find(1)),
+            None => find(attendees + 1),
+        })
     }
 }

@@ -18,15 +18,15 @@ use mesto_booking::{
         info::NewInfo,
     },
     command::MoveTo,
-    format::{Added, Since},
-    ids::{BookingId, DeskId, UserId},
-    meetings::{DetailsChange, MeetingCommand, attendee::Person},
+    format::Since,
+    ids::{BookingId, DeskId, SpaceId, UserId},
+    meetings::{DetailsChange, MeetingCommand, attendee::Person, question::Answer},
     query,
-    spaces::layout::Space,
     text::{Notice, Title},
 };
 
 use super::{
+    channel::Channel,
     placement::{for_move, place_on, space_at},
     running::{Running, moved_span},
     shown::ShownBooking,
@@ -34,7 +34,7 @@ use super::{
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Refused, Service, Write,
     failure::unexpected,
-    meetings::questions::{GivenAnswers, resolve},
+    meetings::questions::{Asking, GivenAnswers, resolve},
     write::Scheduled,
 };
 
@@ -47,6 +47,14 @@ pub struct NewBooking {
     pub starts_at: Instant,
     /// Until when; one slot if left out.
     pub ends_at: Option<Instant>,
+}
+
+/// What a new booking has beside its user and its place.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct NewDetails {
+    /// Without the answers.
+    pub info: NewInfo,
+    pub answers: GivenAnswers,
 }
 
 /// A change of a booking. Omitted fields keep their values; a new start without an end keeps the length.
@@ -86,6 +94,8 @@ pub struct Listing {
 pub(super) struct Requested {
     pub(super) user: UserId,
     pub(super) question: Question,
+    /// How many attendees another room must hold.
+    pub(super) attendees: usize,
 }
 
 impl Service {
@@ -95,40 +105,13 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
+        channel: Channel,
         wanted: NewBooking,
-    ) -> Result<Indexed<ShownBooking>, Failure> {
-        self.book_with(caller, write, wanted, &NewInfo::default())
-            .await
-    }
-
-    /// Books a desk, with a title or for a guest if `info` has one.
-    #[crate::boxed]
-    pub async fn book_with(
-        &self,
-        caller: &Caller,
-        write: &Write,
-        wanted: NewBooking,
-        info: &NewInfo,
-    ) -> Result<Indexed<ShownBooking>, Failure> {
-        self.book_answering(caller, write, wanted, (info, &GivenAnswers::new()))
-            .await
-    }
-
-    /// As [`Self::book_with`], with answers to the desk's questions. A member must answer the required ones for a booking of their own.
-    #[crate::boxed]
-    pub async fn book_answering(
-        &self,
-        caller: &Caller,
-        write: &Write,
-        wanted: NewBooking,
-        (info, given): (&NewInfo, &GivenAnswers),
+        NewDetails { info, answers }: &NewDetails,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let prepare = |view: &ReadView<'_>| {
-            let (for_user, desk, mut answers) = (wanted.user, wanted.desk, Ok(Vec::new()));
+            let (for_user, desk) = (wanted.user, wanted.desk);
             let placement = place_on(view, desk, |schedule| {
-                let is_strict =
-                    info.guest.is_none() && must_answer(caller, for_user, schedule.space());
-                answers = resolve(schedule.space().details.questions(), given, is_strict);
                 (
                     wanted.starts_at,
                     wanted
@@ -136,8 +119,14 @@ impl Service {
                         .unwrap_or_else(|| schedule.slot_end(wanted.starts_at)),
                 )
             })?;
+            let asking = Asking::of(channel, caller, for_user, placement.space);
+            let asking = if info.guest.is_some() {
+                asking.only_on_pages(view.format)
+            } else {
+                asking
+            };
             let info = NewInfo {
-                answers: Added(Some(answers?).filter(|it| !it.is_empty())),
+                answers: asking.stored(space_at(view, desk)?.details.questions(), answers)?,
                 ..info.clone()
             };
             let command = if info == NewInfo::default() {
@@ -159,6 +148,7 @@ impl Service {
         };
         let requested = Requested {
             user: wanted.user.unwrap_or(caller.user),
+            attendees: info.attendees.0.as_ref().map_or(0, Vec::len),
             question: Question {
                 actor: caller.actor(),
                 for_user: wanted.user,
@@ -167,18 +157,7 @@ impl Service {
                 for_guest: info.guest.is_some(),
             },
         };
-        self.placed(caller, write, requested, prepare).await
-    }
-
-    /// Moves a booking to another time, another desk, or both.
-    #[crate::boxed]
-    pub async fn move_booking(
-        &self,
-        caller: &Caller,
-        write: &Write,
-        wanted: Move,
-    ) -> Result<Indexed<ShownBooking>, Failure> {
-        self.change_booking(caller, write, wanted, &DetailsEdit::default())
+        self.placed(caller, write, channel, requested, prepare)
             .await
     }
 
@@ -188,15 +167,22 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
+        channel: Channel,
         wanted: Move,
         edit: &DetailsEdit,
     ) -> Result<Indexed<ShownBooking>, Failure> {
+        let change = Change {
+            caller,
+            channel,
+            wanted,
+            edit,
+        };
         if (None, None, None) == (wanted.desk, wanted.starts_at, wanted.ends_at)
             && *edit != DetailsEdit::default()
         {
             let command = self.read_own(caller, Consistency::Linearizable, |view| {
                 own(view, wanted.booking)?;
-                edit_command(view, caller, (&wanted, edit), None)?.ok_or_else(unexpected)
+                change.command(view, None)?.ok_or_else(unexpected)
             });
             let proposed = self
                 .propose_or_replay(caller.actor(), write, command.await?.value)
@@ -212,6 +198,7 @@ impl Service {
         };
         let requested = Requested {
             user: booking.user,
+            attendees: edit.attendees.as_ref().map_or(0, Vec::len),
             question: Question {
                 actor: caller.actor(),
                 for_user: None,
@@ -227,25 +214,30 @@ impl Service {
                 placement,
                 placed_from: version,
             };
-            if let Some(desk) = wanted.desk.filter(|_| edit.answers.is_none()) {
-                check_new_questions(view, caller, &booking, desk)?;
+            if let Some(desk) = wanted
+                .desk
+                .filter(|_| edit.answers.is_none() && !caller.is_stranger)
+            {
+                let asking = change.asking(view, &booking, placement.space);
+                asking.check_move(view, &view.details(&booking, caller.actor()), desk)?;
             }
-            let command = edit_command(view, caller, (&wanted, edit), Some(to))?.unwrap_or(
-                Command::MoveBooking {
+            let command = change
+                .command(view, Some(to))?
+                .unwrap_or(Command::MoveBooking {
                     booking: wanted.booking,
                     desk: wanted.desk,
                     placement,
                     expected_version: wanted.expected_version,
                     placed_from: Some(version),
-                },
-            );
+                });
             // A running booking would have another desk from the running slot on.
             let rest = Running::of(view, &booking)
                 .filter(|_| placement.interval.contains(view.now))
                 .and_then(|it| Interval::new(it.rest_from, placement.interval.ends()).ok());
             Ok((command, rest.unwrap_or(placement.interval)))
         };
-        self.placed(caller, write, requested, prepare).await
+        self.placed(caller, write, channel, requested, prepare)
+            .await
     }
 
     /// Cancels a booking; cancelling it twice changes nothing.
@@ -311,6 +303,7 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
+        channel: Channel,
         requested: Requested,
         prepare: impl Fn(&ReadView<'_>) -> Result<(Command, Interval), Failure>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
@@ -318,8 +311,7 @@ impl Service {
             let prepared = self.prepare_locally(&prepare).await;
             prepared.map_err(|failure| forbidden_first(failure, caller, requested.user))
         };
-        let actor = caller.actor();
-        let proposed = self.propose_by_schedule(actor, write, prepare);
+        let proposed = self.propose_booking(caller, write, channel, prepare);
         let Scheduled { prepared, decided } = proposed.await;
         match (decided, prepared) {
             (Ok(proposed), _) => self.show(caller.actor(), proposed).await,
@@ -378,6 +370,7 @@ impl Service {
                 requested.question.desk,
                 interval,
                 Some(requested.question),
+                requested.attendees,
                 &BTreeSet::new(),
             );
             (own, free.unwrap_or_default())
@@ -408,7 +401,9 @@ pub(crate) fn forbidden_first(failure: Failure, caller: &Caller, user: UserId) -
         Failure::NotFound(_) if user != caller.user && caller.role == Role::Member => {
             Failure::Forbidden
         }
-        Failure::NotFound(_) | Failure::Fields(_) if caller.is_stranger => Failure::Unverified,
+        Failure::NotFound(_) | Failure::Fields(_) | Failure::Questions(_) if caller.is_stranger => {
+            Failure::Unverified
+        }
         failure => failure,
     }
 }
@@ -471,81 +466,67 @@ pub(super) fn own(view: &ReadView<'_>, id: BookingId) -> Result<Booking, Failure
     booking.filter(may).ok_or(Failure::NotFound("booking"))
 }
 
-/// Whether required questions must be answered. Staff, and those who book for others, may not know the answers.
-pub(super) fn must_answer(caller: &Caller, user: Option<UserId>, space: &Space) -> bool {
-    user.is_none_or(|user| user == caller.user) && !caller.manages(space.id)
+/// A request to change a booking.
+struct Change<'a> {
+    caller: &'a Caller,
+    channel: Channel,
+    wanted: Move,
+    edit: &'a DetailsEdit,
 }
 
-/// Refuses a move without answers to a desk that requires one which the old desk did not.
-fn check_new_questions(
-    view: &ReadView<'_>,
-    caller: &Caller,
-    booking: &Booking,
-    desk: DeskId,
-) -> Result<(), Failure> {
-    let (from, to) = (space_at(view, booking.desk)?, space_at(view, desk)?);
-    if caller.is_stranger || booking.is_guest() || !must_answer(caller, Some(booking.user), &to) {
-        return Ok(());
-    }
-    let answers = view.details(booking, caller.actor()).answers;
-    let mut new = to.details.questions().to_vec();
-    new.retain(|it| {
-        !from.details.questions().contains(it) && answers.iter().all(|answer| answer.key != it.key)
-    });
-    resolve(&new, &GivenAnswers::new(), true).map(drop)
-}
-
-/// The command that changes a booking's details, and may move it; `None` if no detail changes.
-fn edit_command(
-    view: &ReadView<'_>,
-    caller: &Caller,
-    (wanted, edit): (&Move, &DetailsEdit),
-    to: Option<MoveTo>,
-) -> Result<Option<Command>, Failure> {
-    let (booking, expected_version) = (wanted.booking, wanted.expected_version);
-    if edit.answers.is_none() && edit.attendees.is_none() {
-        return Ok(edit.title.clone().map(|title| Command::SetTitle {
-            since: Since,
-            booking,
-            title,
-            expected_version,
-            to,
-        }));
-    }
-    let old = query::booking(view.store, booking).ok_or(Failure::NotFound("booking"))?;
-    let space = space_at(view, wanted.desk.unwrap_or(old.desk))?;
-    let answers = edit.answers.as_ref().map(|given| {
-        resolve(
-            space.details.questions(),
-            given,
-            must_answer(caller, Some(old.user), &space),
-        )
-    });
-    let mut answers = answers.transpose()?;
-    // An unchanged answer keeps the label that its question had.
-    for stored in view.details(&old, caller.actor()).answers {
-        if let Some(same) = answers
-            .iter_mut()
-            .flatten()
-            .find(|it| it.key == stored.key && it.value == stored.value)
-        {
-            *same = stored;
+impl Change<'_> {
+    fn asking(&self, view: &ReadView<'_>, booking: &Booking, space: SpaceId) -> Asking {
+        let asking = Asking::of(self.channel, self.caller, Some(booking.user), space);
+        if booking.is_guest() {
+            asking.only_on_pages(view.format)
+        } else {
+            asking
         }
     }
-    let change = DetailsChange {
-        title: edit.title.clone(),
-        answers,
-        attendees: edit.attendees.clone(),
-    };
-    Ok(Some(
-        MeetingCommand::ChangeDetails {
+
+    /// The command that changes the booking's details, and may move it; `None` if no detail changes.
+    fn command(&self, view: &ReadView<'_>, to: Option<MoveTo>) -> Result<Option<Command>, Failure> {
+        let Self { wanted, edit, .. } = self;
+        let (booking, expected_version) = (wanted.booking, wanted.expected_version);
+        if edit.answers.is_none() && edit.attendees.is_none() {
+            return Ok(edit.title.clone().map(|title| Command::SetTitle {
+                since: Since,
+                booking,
+                title,
+                expected_version,
+                to,
+            }));
+        }
+        let old = query::booking(view.store, booking).ok_or(Failure::NotFound("booking"))?;
+        let space = space_at(view, wanted.desk.unwrap_or(old.desk))?;
+        let (questions, asking) = (space.details.questions(), self.asking(view, &old, space.id));
+        let answers = edit
+            .answers
+            .as_ref()
+            .map(|given| resolve(questions, given, asking));
+        let mut answers = answers.transpose()?;
+        // An unchanged answer keeps the label that its question had.
+        for stored in view.details(&old, self.caller.actor()).answers {
+            let is_same = |it: &&mut Answer| it.key == stored.key && it.value == stored.value;
+            if questions.iter().any(|it| it.is_answered_by(&stored))
+                && let Some(same) = answers.iter_mut().flatten().find(is_same)
+            {
+                *same = stored;
+            }
+        }
+        let change = DetailsChange {
+            title: edit.title.clone(),
+            answers,
+            attendees: edit.attendees.clone(),
+        };
+        let command = MeetingCommand::ChangeDetails {
             booking,
             change,
             expected_version,
             to,
-        }
-        .into(),
-    ))
+        };
+        Ok(Some(command.into()))
+    }
 }
 
 /// Fills the omitted fields of a move from the stored booking, and returns the placement and the booking's version. An earlier

@@ -1,26 +1,24 @@
-//! Bookings, series, waitlist entries and dry runs for a user who is named by email address.
+//! Bookings, series, waitlist entries and dry runs for a user whom a program names by email address.
 //!
 //! Only those who manage the space's bookings learn whether an address has an account; a team's manager finds its members. A retried write gets its first response,
 //! even if the address no longer has an account.
 
 use mesto_booking::{
     accounts::{account::Role, unproven::is_stranger},
-    bookings::info::NewInfo,
     ids::UserId,
     query::{self, Waiting},
     text::Email,
 };
 
 use super::{
-    booking::NewBooking,
+    booking::{NewBooking, NewDetails},
+    channel::Channel,
     dry_run::{DryRunQuery, DryRunResult},
     series::{NewSeries, ShownSeries},
     shown::ShownBooking,
     waitlist::{NewWait, WaitTarget},
 };
-use crate::{
-    Caller, Consistency, Failure, Indexed, Service, Write, meetings::questions::GivenAnswers,
-};
+use crate::{Caller, Consistency, Failure, Indexed, Service, Write};
 
 impl Service {
     /// Books a desk for the user with this address.
@@ -31,7 +29,7 @@ impl Service {
         write: &Write,
         address: &Email,
         mut wanted: NewBooking,
-        details: (&NewInfo, &GivenAnswers),
+        details: &NewDetails,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let desk = WaitTarget::Desk(wanted.desk);
         match self
@@ -41,7 +39,8 @@ impl Service {
             Ok(user) => wanted.user = Some(user),
             Err(failure) => return self.first_booking(caller, write, failure).await,
         }
-        self.book_answering(caller, write, wanted, details).await
+        self.book(caller, write, Channel::Api, wanted, details)
+            .await
     }
 
     /// Books a series for the user with this address.
@@ -64,7 +63,7 @@ impl Service {
                 return self.show_series(caller, first).await;
             }
         }
-        self.book_series(caller, write, &wanted).await
+        self.book_series(caller, write, Channel::Api, &wanted).await
     }
 
     /// Puts the user with this address on a waitlist.
@@ -87,7 +86,8 @@ impl Service {
                 return self.show_waiting(first).await;
             }
         }
-        self.join_waitlist(caller, write, space, &wanted).await
+        self.join_waitlist(caller, write, Channel::Api, space, &wanted)
+            .await
     }
 
     /// A dry run of a new booking for the user with this address.

@@ -6,7 +6,7 @@ use mesto_booking::{
         desk_code::DeskCode,
         dry_run::{DeskFilter, Question},
     },
-    format::{self, Since},
+    format::{self, Added, Since},
     ids::{BookingId, DeskId},
     query,
     spaces::layout::Desk,
@@ -14,13 +14,23 @@ use mesto_booking::{
 
 use super::{
     booking::Requested,
+    channel::Channel,
     placement::{place_on, space_at},
     shown::ShownBooking,
 };
 use crate::{
     Admin, Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
+    meetings::questions::{Asking, GivenAnswers},
     spaces::schedule::Schedule,
 };
+
+/// A desk's code, and what is needed if it makes a booking.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Scan {
+    pub code: DeskCode,
+    pub ends_at: Option<Instant>,
+    pub answers: GivenAnswers,
+}
 
 impl Service {
     /// Says that the user of a booking has come. Administrators say it for everyone.
@@ -67,10 +77,11 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
+        channel: Channel,
         desk: DeskId,
-        code: DeskCode,
-        ends_at: Option<Instant>,
+        scan: &Scan,
     ) -> Result<Indexed<ShownBooking>, Failure> {
+        let (code, ends_at) = (scan.code, scan.ends_at);
         let place = |view: &ReadView<'_>| place_walk_in(view, caller, desk, ends_at);
         let placed = self
             .read(Some(caller), Consistency::Linearizable, &place)
@@ -82,19 +93,33 @@ impl Service {
         if let Some(first) = placed {
             let prepare = |view: &ReadView<'_>| {
                 let placement = place(view)?.unwrap_or(first);
-                let command = Command::BookAtDesk {
+                let command = |answers| Command::BookAtDesk {
                     since: Since,
                     desk,
                     code,
                     placement,
+                    answers,
                 };
-                Ok((command, placement.interval))
+                let asking =
+                    Asking::of(channel, caller, None, placement.space).only_on_pages(view.format);
+                let answers =
+                    match asking.stored(space_at(view, desk)?.details.questions(), &scan.answers) {
+                        // Whoever only checks in has answered before.
+                        Err(_) if !view.preview(caller, &command(Added(None))).makes_booking => {
+                            Added(None)
+                        }
+                        answers => answers?,
+                    };
+                Ok((command(answers), placement.interval))
             };
             let requested = Requested {
                 user: caller.user,
+                attendees: 0,
                 question: walk_in(caller, desk),
             };
-            return self.placed(caller, write, requested, prepare).await;
+            return self
+                .placed(caller, write, channel, requested, prepare)
+                .await;
         }
         let command = Command::CheckInAtDesk { desk, code };
         let actor = caller.actor();

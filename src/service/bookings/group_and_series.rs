@@ -10,7 +10,7 @@ use mesto_booking::{
     text::TimeZoneName,
 };
 
-use super::booking::own_conflict;
+use super::{booking::own_conflict, channel::Channel};
 use crate::{
     Caller, Consistency, Failure, Proposed, ReadView, RefusedPart, Service, Write,
     limits::CONFLICTS_WITH_ALTERNATIVES_MAX, write::Scheduled,
@@ -46,6 +46,7 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
+        channel: Channel,
         build: impl Fn(&ReadView<'_>, bool) -> Result<PreparedCommand, Failure>,
         (name, blank): (&'static str, &[RequestedPart]),
     ) -> Result<Proposed, Failure> {
@@ -62,8 +63,7 @@ impl Service {
             };
             prepared.map(|PreparedCommand { command, wanted }| (command, wanted))
         };
-        let actor = caller.actor();
-        let proposed = self.propose_by_schedule(actor, write, prepare);
+        let proposed = self.propose_booking(caller, write, channel, prepare);
         let Scheduled { prepared, decided } = proposed.await;
         let wanted = prepared.as_deref().unwrap_or(blank);
         decided.map_err(|failure| self.explain_conflicts(failure, caller, name, wanted))
@@ -151,8 +151,8 @@ impl Service {
         wanted: &[RequestedPart],
     ) -> Vec<(String, String)> {
         let asked_for: BTreeSet<DeskId> = wanted.iter().map(|wanted| wanted.desk).collect();
-        let indexed =
-            self.read_local(|view| self.alternatives(view, desk, interval, question, &asked_for));
+        let indexed = self
+            .read_local(|view| self.alternatives(view, desk, interval, question, 0, &asked_for));
         indexed
             .ok()
             .and_then(|indexed| indexed.value)

@@ -14,12 +14,15 @@ use mesto_booking::{
 
 use super::{
     booking::forbidden_first,
+    channel::Channel,
     group_and_series::{PreparedCommand, RequestedPart, may_see},
     placement::place_on,
     shown::ShownBooking,
 };
 use crate::{
-    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected,
+    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write,
+    failure::unexpected,
+    meetings::questions::{Asking, GivenAnswers, questions_of},
     write::outcome,
 };
 
@@ -31,6 +34,8 @@ pub struct NewGroup {
     pub ends_at: Option<Instant>,
     /// The seats; at least one.
     pub seats: Vec<NewSeat>,
+    /// The answers of every seat, as far as its desk asks the questions.
+    pub answers: GivenAnswers,
 }
 
 /// A seat of a group.
@@ -60,12 +65,16 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
+        channel: Channel,
         wanted: &NewGroup,
     ) -> Result<Indexed<ShownGroup>, Failure> {
         let blank: Vec<RequestedPart> = wanted.seats.iter().map(seat_wanted).collect();
-        let build = |view: &ReadView<'_>, newest| prepare_group(view, caller.user, wanted, newest);
+        let build =
+            |view: &ReadView<'_>, newest| prepare_group(view, caller, channel, wanted, newest);
         let parts = ("seat", blank.as_slice());
-        let proposed = self.propose_parts(caller, write, build, parts).await;
+        let proposed = self
+            .propose_parts(caller, write, channel, build, parts)
+            .await;
         let proposed = proposed.map_err(|failure| forbidden_first(failure, caller, caller.user))?;
         self.show_group(caller, proposed).await
     }
@@ -181,7 +190,8 @@ fn seat_wanted(seat: &NewSeat) -> RequestedPart {
 /// conflicts.
 fn prepare_group(
     view: &ReadView<'_>,
-    organiser: UserId,
+    caller: &Caller,
+    channel: Channel,
     wanted: &NewGroup,
     newest: bool,
 ) -> Result<PreparedCommand, Failure> {
@@ -202,7 +212,7 @@ fn prepare_group(
         }
     };
     let space = query::space(view.store, first.space).ok_or(Failure::NotFound("space"))?;
-    let own_address = query::user(view.store, organiser).and_then(|user| user.email);
+    let own_address = query::user(view.store, caller.user).and_then(|user| user.email);
     let (mut seats, mut parts) = (Vec::new(), Vec::new());
     for seat in &wanted.seats {
         seats.push(Seat {
@@ -217,7 +227,14 @@ fn prepare_group(
             ..seat_wanted(seat)
         });
     }
-    let command = Command::CreateGroup { seats };
+    let desks = Vec::from_iter(
+        seats
+            .iter()
+            .filter_map(|it| query::desk(view.store, it.desk)),
+    );
+    let asking = Asking::of(channel, caller, None, space.id).only_on_pages(view.format);
+    let answers = asking.stored(&questions_of(view, &desks), &wanted.answers)?;
+    let command = Command::CreateGroup { seats, answers };
     let wanted = parts;
     Ok(PreparedCommand { command, wanted })
 }

@@ -4,6 +4,7 @@ pub(crate) mod alternatives;
 pub mod booking;
 pub mod booking_list;
 mod by_address;
+pub mod channel;
 pub mod check_ins;
 pub mod dry_run;
 pub mod feeds;

@@ -5,12 +5,6 @@
 //! of the change. A local time that does not exist on a date begins when the hour that is missing would have ended; of two, it is
 //! the earlier; a date that does not exist at all is left out. Each time is then judged like any booking.
 
-use crate::meetings::questions::{GivenAnswers, resolve};
-use mesto_booking::format::Added;
-use mesto_booking::{
-    bookings::dry_run::{Question, uses},
-    memberships::{balance::Use, charges::Cover},
-};
 use std::collections::BTreeSet;
 
 use mesto_booking::{
@@ -24,7 +18,8 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::{forbidden_first, must_answer},
+    booking::forbidden_first,
+    channel::Channel,
     group_and_series::{PreparedCommand, RequestedPart, may_see},
     placement::{beyond_the_calendar, interval},
     recurrence::{Ends, MAX_SPAN_DAYS, Pattern},
@@ -32,8 +27,11 @@ use super::{
     shown::ShownBooking,
 };
 use crate::{
-    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected,
-    spaces::schedule::Schedule, write::outcome,
+    Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write,
+    failure::unexpected,
+    meetings::questions::{Asking, GivenAnswers},
+    spaces::schedule::Schedule,
+    write::outcome,
 };
 
 /// A series to be made.
@@ -74,6 +72,7 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
+        channel: Channel,
         wanted: &NewSeries,
     ) -> Result<Indexed<ShownSeries>, Failure> {
         let one = RequestedPart {
@@ -84,40 +83,14 @@ impl Service {
             moving: None,
         };
         let blank = vec![one; MAX_OCCURRENCES];
-        let build = |view: &ReadView<'_>, _| prepare_series(view, caller, wanted);
+        let build = |view: &ReadView<'_>, _| prepare_series(view, caller, channel, wanted);
         let parts = ("occurrence", blank.as_slice());
-        let proposed = self.propose_parts(caller, write, build, parts).await;
+        let proposed = self
+            .propose_parts(caller, write, channel, build, parts)
+            .await;
         let user = wanted.user.unwrap_or(caller.user);
         let proposed = proposed.map_err(|failure| forbidden_first(failure, caller, user))?;
         self.show_series(caller, proposed).await
-    }
-
-    /// The allowances that a series would use, by this node's state; none if it cannot be placed or the caller may not book it.
-    #[must_use]
-    pub fn series_uses(&self, caller: &Caller, wanted: &NewSeries) -> Vec<Use> {
-        let question = Question {
-            actor: caller.actor(),
-            for_user: wanted.user,
-            desk: wanted.desk,
-            moving: None,
-            for_guest: false,
-        };
-        let read =
-            self.read_local(
-                |view| match prepare_series(view, caller, wanted).ok()?.command {
-                    Command::CreateSeries { occurrences, .. } => {
-                        uses(view.judged(), &question, &occurrences).ok()
-                    }
-                    _ => None,
-                },
-            );
-        let uses = read.ok().and_then(|it| it.value).unwrap_or_default();
-        // A series that does not fit is refused, which says more.
-        if uses.iter().any(|it| it.cover == Cover::Excess) {
-            Vec::new()
-        } else {
-            uses
-        }
     }
 
     /// A series of the caller's, or any for an administrator.
@@ -172,6 +145,7 @@ impl Service {
 fn prepare_series(
     view: &ReadView<'_>,
     caller: &Caller,
+    channel: Channel,
     wanted: &NewSeries,
 ) -> Result<PreparedCommand, Failure> {
     let desk = query::desk(view.store, wanted.desk).ok_or(Failure::NotFound("desk"))?;
@@ -193,11 +167,8 @@ fn prepare_series(
         let span = interval(starts_at, schedule.same_end(span, starts_at), "/ends_at")?;
         occurrences.push(super::placement::place_in(view.format, &schedule, span)?);
     }
-    let answers = resolve(
-        space.details.questions(),
-        &wanted.answers,
-        must_answer(caller, wanted.user, &space),
-    )?;
+    let asking = Asking::of(channel, caller, wanted.user, space.id);
+    let answers = asking.stored(space.details.questions(), &wanted.answers)?;
     let last = occurrences.last().map(|placement| placement.local.date);
     let part = |placement: &Placement| RequestedPart {
         desk: wanted.desk,
@@ -213,7 +184,7 @@ fn prepare_series(
             desk: wanted.desk,
             rule: wanted.pattern.between(first, last.unwrap_or(first)),
             occurrences,
-            answers: Added(Some(answers).filter(|it| !it.is_empty())),
+            answers,
         },
     })
 }

@@ -16,12 +16,14 @@ use mesto_booking::{
 };
 
 use super::{
+    channel::Channel,
     group_and_series::{RequestedPart, may_see},
     placement::{beyond_the_calendar, for_move, interval, place_in, space_at},
     series::ShownSeries,
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
+    meetings::questions::{Asking, GivenAnswers, questions_of, resolve},
     spaces::{
         local_time::LocalTime,
         schedule::{Schedule, at_clock},
@@ -66,6 +68,8 @@ pub struct SeriesEdit {
     pub end_minute: Option<u16>,
     /// `Some(None)` removes the titles.
     pub title: Option<Option<Title>>,
+    /// All answers from now on.
+    pub answers: Option<GivenAnswers>,
 }
 
 impl Service {
@@ -78,18 +82,18 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
+        channel: Channel,
         series: SeriesId,
         edit: &SeriesEdit,
     ) -> Result<Indexed<ShownSeries>, Failure> {
         let prepare = || async {
             let read = self.read_own(caller, Consistency::Linearizable, |view| {
-                prepare(view, series, edit)
+                prepare(view, caller, channel, series, edit)
             });
             read.await?.value
         };
-        let Scheduled { prepared, decided } = self
-            .propose_by_schedule(caller.actor(), write, prepare)
-            .await;
+        let Scheduled { prepared, decided } =
+            self.propose_booking(caller, write, channel, prepare).await;
         let parts = prepared.unwrap_or_default();
         let proposed = decided
             .map_err(|failure| self.explain_conflicts(failure, caller, "occurrence", &parts))?;
@@ -153,6 +157,8 @@ pub(super) fn own_series(
 
 fn prepare(
     view: &ReadView<'_>,
+    caller: &Caller,
+    channel: Channel,
     id: SeriesId,
     edit: &SeriesEdit,
 ) -> Result<(Command, Vec<RequestedPart>), Failure> {
@@ -178,7 +184,25 @@ fn prepare(
             moving: Some(booking.id),
         });
     }
+    let desks = Vec::from_iter(
+        parts
+            .iter()
+            .filter_map(|it| query::desk(view.store, it.desk)),
+    );
+    let space = desks.first().map_or(series.space, |it| it.space);
+    let asking = Asking::of(channel, caller, Some(series.user), space);
+    if let (Some(desk), None) = (edit.desk, &edit.answers) {
+        for booking in &bookings {
+            let details = view.details(booking, caller.actor());
+            asking
+                .only_on_pages(view.format)
+                .check_move(view, &details, desk)?;
+        }
+    }
+    let answers = edit.answers.as_ref();
+    let answers = answers.map(|given| resolve(&questions_of(view, &desks), given, asking));
     let change = SeriesChange {
+        answers: Added(answers.transpose()?),
         series: id,
         from,
         moves,

@@ -2,15 +2,16 @@
 
 use mesto_booking::{
     Command,
-    bookings::dry_run::Question,
-    bookings::info::NewInfo,
+    bookings::{booking::Booking, dry_run::Question, info::NewInfo},
     format::{self, Since},
     ids::BookingId,
+    ledger::{Event, EventKind},
     query::{self, BookingDetails},
 };
 
 use super::{
-    booking::{NewBooking, Requested},
+    booking::{NewBooking, NewDetails, Requested},
+    channel::Channel,
     placement::place_on,
     shown::ShownBooking,
 };
@@ -66,18 +67,22 @@ impl Service {
     /// booking with the same title and guest.
     ///
     /// # Errors
-    /// Fails as a new booking would, or if the booking's guest has been erased.
+    /// Fails as a new booking would, if the booking's guest has been erased, or if a member has not cancelled it
+    /// themselves.
     #[crate::boxed]
     pub async fn restore_booking(
         &self,
         caller: &Caller,
         write: &Write,
+        channel: Channel,
         cancelled: &BookingDetails,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let booking = &cancelled.booking;
         if booking.is_guest() && cancelled.guest.is_none() {
             return Err(Failure::NotFound("guest"));
         }
+        self.read_local(|view| check_may_restore(view, caller, booking))?
+            .value?;
         let for_user = (booking.user != caller.user).then_some(booking.user);
         if !format::restores_bookings(self.replica.format()) {
             let wanted = NewBooking {
@@ -92,10 +97,15 @@ impl Service {
                 answers: Default::default(),
                 attendees: Default::default(),
             };
-            return self.book_with(caller, write, wanted, &info).await;
+            let details = NewDetails {
+                info,
+                ..NewDetails::default()
+            };
+            return self.book(caller, write, channel, wanted, &details).await;
         }
         let requested = Requested {
             user: booking.user,
+            attendees: cancelled.attendees.len(),
             question: Question {
                 actor: caller.actor(),
                 for_user,
@@ -107,6 +117,7 @@ impl Service {
         let prepare = |view: &ReadView<'_>| {
             let stored = query::booking(view.store, booking.id);
             let stored = stored.ok_or(Failure::NotFound("booking"))?;
+            check_may_restore(view, caller, &stored)?;
             let span = (stored.interval.starts(), stored.interval.ends());
             let command = Command::RestoreBooking {
                 since: Since,
@@ -116,6 +127,23 @@ impl Service {
             };
             Ok((command, stored.interval))
         };
-        self.placed(caller, write, requested, prepare).await
+        self.placed(caller, write, channel, requested, prepare)
+            .await
     }
+}
+
+/// A member takes back only their own cancellation: not a decision of staff, or of a group's organiser.
+fn check_may_restore(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    booking: &Booking,
+) -> Result<(), Failure> {
+    let is_own = |event: Event| {
+        event.actor == caller.actor()
+            && matches!(event.kind, EventKind::Cancelled { booking: id, .. } if id == booking.id)
+    };
+    let may = booking.cancelled_at.is_none()
+        || caller.manages(booking.space)
+        || query::events_of_entry(view.store, booking.index).any(is_own);
+    may.then_some(()).ok_or(Failure::Forbidden)
 }

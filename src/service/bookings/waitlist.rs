@@ -12,10 +12,14 @@ use mesto_booking::{
     text::Amenity,
 };
 
-use super::{booking::forbidden_first, placement::interval, shown::ShownBooking};
+use super::{booking::forbidden_first, channel::Channel, placement::interval, shown::ShownBooking};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
-    limits::CATCH_UP_TRIES, spaces::schedule::Schedule, text::stored_amenity, write::outcome,
+    limits::CATCH_UP_TRIES,
+    meetings::questions::{Asking, GivenAnswers, questions_of},
+    spaces::schedule::Schedule,
+    text::stored_amenity,
+    write::outcome,
 };
 use std::collections::BTreeSet;
 
@@ -35,6 +39,8 @@ pub struct NewWait {
     pub ends_at: Option<Instant>,
     /// Whether the desk is only to be held until it is confirmed.
     pub hold: bool,
+    /// The answers of the booking, as far as its desk asks the questions.
+    pub answers: GivenAnswers,
 }
 
 /// The acceptable desks.
@@ -57,22 +63,24 @@ impl Service {
         &self,
         caller: &Caller,
         write: &Write,
+        channel: Channel,
         space: Option<&str>,
         wanted: &NewWait,
     ) -> Result<Indexed<Waiting>, Failure> {
         let prepare = || async {
-            let command = self.prepare_wait(space, wanted).await;
+            let command = self.prepare_wait(caller, channel, space, wanted).await;
             let user = wanted.user.unwrap_or(caller.user);
             let command = command.map_err(|failure| forbidden_first(failure, caller, user))?;
             Ok((command, ()))
         };
-        let actor = caller.actor();
-        let proposed = self.propose_by_schedule(actor, write, prepare);
+        let proposed = self.propose_booking(caller, write, channel, prepare);
         self.show_waiting(proposed.await.decided?).await
     }
 
     async fn prepare_wait(
         &self,
+        caller: &Caller,
+        channel: Channel,
         space: Option<&str>,
         wanted: &NewWait,
     ) -> Result<Command, Failure> {
@@ -86,7 +94,9 @@ impl Service {
                 (None, Some(id)) => query::space(view.store, id),
                 (None, None) => space_of(view, wanted.wanted)?,
             };
-            command(view, &space.ok_or(Failure::NotFound("space"))?, wanted)
+            let space = space.ok_or(Failure::NotFound("space"))?;
+            let asking = Asking::of(channel, caller, wanted.user, space.id);
+            command(view, &space, wanted, asking.only_on_pages(view.format))
         });
         prepared.await?.value
     }
@@ -275,7 +285,12 @@ fn space_of(view: &ReadView<'_>, target: WaitTarget) -> Result<Option<Space>, Fa
     Ok(query::space(view.store, space))
 }
 
-fn command(view: &ReadView<'_>, space: &Space, new: &NewWait) -> Result<Command, Failure> {
+fn command(
+    view: &ReadView<'_>,
+    space: &Space,
+    new: &NewWait,
+    asking: Asking,
+) -> Result<Command, Failure> {
     let (hall, zone, desk) = find(view, space.id, new.wanted)?;
     let in_hall = query::hall(view.store, hall).ok_or(Failure::NotFound("hall"))?;
     let desks = match desk {
@@ -304,15 +319,18 @@ fn command(view: &ReadView<'_>, space: &Space, new: &NewWait) -> Result<Command,
         .ends_at
         .unwrap_or_else(|| schedule.slot_end(new.starts_at));
     let interval = interval(new.starts_at, ends_at, "/ends_at")?;
+    let wanted = Wanted {
+        hall,
+        zone,
+        desk,
+        features: new.features.iter().map(spelling).collect(),
+        kind: kind.stored(),
+    };
+    let questions = questions_of(view, desks.iter().filter(|it| wanted.takes(it)));
     Ok(Command::JoinWaitlist {
         for_user: new.user,
-        wanted: Wanted {
-            hall,
-            zone,
-            desk,
-            features: new.features.iter().map(spelling).collect(),
-            kind: kind.stored(),
-        },
+        answers: asking.stored(&questions, &new.answers)?,
+        wanted,
         placements: place(view, space, hall, interval)?,
         hold: new.hold,
     })

@@ -8,6 +8,7 @@ use std::net::IpAddr;
 use mesto_booking::{
     Actor, Command, Instant, Interval, Refusal,
     bookings::info::Guest,
+    bookings::origin::Origin,
     ids::DeskId,
     instant::{HOUR_MS, MINUTE_MS},
     meetings::{MeetingCommand, question::Question},
@@ -21,11 +22,12 @@ use mesto_booking::{
 };
 
 use super::{
-    questions::{GivenAnswers, resolve, to_json},
+    questions::{Asking, GivenAnswers, resolve, to_json},
     request_token::{self, SealedRequest},
 };
 use crate::{
     Consistency, Context, Failure, Indexed, ReadView, Service, Viewer, Write,
+    bookings::channel::Channel,
     bookings::{
         placement::{place_on, space_at},
         shown::ShownBooking,
@@ -173,6 +175,7 @@ impl Service {
         &self,
         context: &Context,
         client: IpAddr,
+        channel: Channel,
         space: &str,
         wanted: &NewRequest,
     ) -> Result<u64, Failure> {
@@ -196,7 +199,10 @@ impl Service {
             let answers = resolve(
                 space_at(view, wanted.desk)?.details.questions(),
                 &wanted.answers,
-                true,
+                Asking {
+                    channel,
+                    is_strict: Origin::Public.policy().must_answer,
+                },
             )?;
             let answers = serde_json::Map::from_iter(
                 answers
@@ -349,7 +355,10 @@ fn confirmation(
         resolve(
             std::slice::from_ref(question),
             &GivenAnswers::from_iter(own),
-            false,
+            Asking {
+                channel: Channel::Api,
+                is_strict: false,
+            },
         )
         .unwrap_or_default()
     };

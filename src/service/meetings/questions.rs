@@ -1,16 +1,23 @@
 //! Checks the answers of a request against the questions of a desk.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
-    ids::DeskId,
+    bookings::origin::Origin,
+    format::{self, Added},
+    ids::{DeskId, SpaceId, UserId},
     meetings::question::{Answer, AnswerValue, Question, QuestionKind},
-    spaces::layout::Space,
+    query::{self, BookingDetails},
+    spaces::layout::{Desk, Space},
     text::Title,
 };
 use serde_json::{Number, Value};
 
-use crate::{Failure, FieldError, Service, Viewer, bookings::placement::space_at, text};
+use crate::{
+    Caller, Failure, FieldError, ReadView, Service, Viewer,
+    bookings::{channel::Channel, placement::space_at},
+    text::{self, number::typed_number},
+};
 
 /// The answers of a request by key: JSON values from the API, and texts from a form.
 pub type GivenAnswers = BTreeMap<String, Value>;
@@ -31,17 +38,122 @@ impl Service {
     }
 }
 
-/// The answers to store, in the order of the questions. With `is_strict`, required questions must be answered.
+/// The questions that a form must ask again.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OpenQuestions {
+    pub questions: Vec<Question>,
+    /// The answers so far.
+    pub given: GivenAnswers,
+    pub errors: Vec<FieldError>,
+}
+
+/// How the answers of one request are read.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Asking {
+    pub(crate) channel: Channel,
+    /// Whether required questions must be answered.
+    pub(crate) is_strict: bool,
+}
+
+impl Asking {
+    /// For a booking of `user`'s in a space.
+    pub(crate) fn of(
+        channel: Channel,
+        caller: &Caller,
+        user: Option<UserId>,
+        space: SpaceId,
+    ) -> Self {
+        let is_for_oneself = user.is_none_or(|user| user == caller.user);
+        let origin = Origin::of_caller(caller.manages(space), is_for_oneself);
+        Self {
+            channel,
+            is_strict: origin.policy().must_answer,
+        }
+    }
+
+    /// For a kind of request that programs have always been able to send without answers.
+    pub(crate) fn only_on_pages(self, format: u32) -> Self {
+        let is_asked = self.channel != Channel::Api && format::takes_answers_everywhere(format);
+        Self {
+            is_strict: self.is_strict && is_asked,
+            ..self
+        }
+    }
+
+    /// As [`resolve`], for a field of a command.
+    pub(crate) fn stored<const FORMAT: u32>(
+        self,
+        questions: &[Question],
+        given: &GivenAnswers,
+    ) -> Result<Added<FORMAT, Vec<Answer>>, Failure> {
+        Ok(Added(
+            Some(resolve(questions, given, self)?).filter(|it| !it.is_empty()),
+        ))
+    }
+
+    /// Refuses a move without answers to a desk that requires one which the booking lacks, unless its old desk asked the same.
+    pub(crate) fn check_move(
+        self,
+        view: &ReadView<'_>,
+        booking: &BookingDetails,
+        desk: DeskId,
+    ) -> Result<(), Failure> {
+        let (from, to) = (space_at(view, booking.booking.desk)?, space_at(view, desk)?);
+        let (asked, answers) = (to.details.questions(), &booking.answers);
+        let mut new = asked.to_vec();
+        new.retain(|it| {
+            !from.details.questions().contains(it)
+                && !answers.iter().any(|answer| it.is_answered_by(answer))
+        });
+        match resolve(&new, &GivenAnswers::new(), self) {
+            Err(Failure::Questions(open)) => Err(Failure::Questions(Box::new(OpenQuestions {
+                questions: asked.to_vec(),
+                given: as_given(asked, answers),
+                ..*open
+            }))),
+            resolved => resolved.map(drop),
+        }
+    }
+}
+
+/// The questions of all these desks. Of several with one key, the first counts.
+pub(crate) fn questions_of<'a>(
+    view: &ReadView<'_>,
+    desks: impl IntoIterator<Item = &'a Desk>,
+) -> Vec<Question> {
+    let (mut zones, mut all) = (BTreeSet::new(), Vec::<Question>::new());
+    for desk in desks
+        .into_iter()
+        .filter(|it| zones.insert((it.space, it.zone)))
+    {
+        for question in query::questions_at(view.store, desk) {
+            if all.iter().all(|it| it.key != question.key) {
+                all.push(question);
+            }
+        }
+    }
+    all
+}
+
+/// The stored answers to these questions, as a request would send them.
+#[must_use]
+pub fn as_given(questions: &[Question], answers: &[Answer]) -> GivenAnswers {
+    let is_asked = |answer: &&Answer| questions.iter().any(|it| it.is_answered_by(answer));
+    let asked = answers.iter().filter(is_asked);
+    asked
+        .map(|it| (it.key.to_string(), to_json(&it.value)))
+        .collect()
+}
+
+/// The answers to store, in the order of the questions. A form may hold answers for a desk that was chosen before.
 pub(crate) fn resolve(
     questions: &[Question],
     given: &GivenAnswers,
-    is_strict: bool,
+    Asking { channel, is_strict }: Asking,
 ) -> Result<Vec<Answer>, Failure> {
     let (mut answers, mut errors) = (Vec::new(), Vec::new());
-    if given
-        .keys()
-        .any(|key| questions.iter().all(|it| it.key.as_str() != key))
-    {
+    let is_unknown = |key: &String| questions.iter().all(|it| it.key.as_str() != key);
+    if channel == Channel::Api && given.keys().any(is_unknown) {
         let keys = Vec::from_iter(questions.iter().map(|it| it.key.as_str())).join(", ");
         let why = if keys.is_empty() {
             "this desk has no questions".to_owned()
@@ -54,7 +166,7 @@ pub(crate) fn resolve(
         let pointer = format!("/answers/{}", question.key);
         let value = given
             .get(question.key.as_str())
-            .map_or(Ok(None), |it| value(question, it));
+            .map_or(Ok(None), |it| value(question, it, channel));
         match value {
             Ok(None | Some(AnswerValue::Checkbox(false))) if question.is_required && is_strict => {
                 errors.push(FieldError::new(
@@ -71,15 +183,23 @@ pub(crate) fn resolve(
             Err(error) => errors.push(error.at(&pointer)),
         }
     }
-    if errors.is_empty() {
-        Ok(answers)
-    } else {
-        Err(Failure::Fields(errors))
+    match channel {
+        _ if errors.is_empty() => Ok(answers),
+        Channel::Api => Err(Failure::Fields(errors)),
+        Channel::Form { .. } => Err(Failure::Questions(Box::new(OpenQuestions {
+            questions: questions.to_vec(),
+            given: given.clone(),
+            errors,
+        }))),
     }
 }
 
 /// `None` for a blank.
-fn value(question: &Question, given: &Value) -> Result<Option<AnswerValue>, FieldError> {
+fn value(
+    question: &Question,
+    given: &Value,
+    channel: Channel,
+) -> Result<Option<AnswerValue>, FieldError> {
     let wrong = |code, why: &str| FieldError::new("", code, why);
     let value = match (question.kind, given) {
         (_, Value::Null) => return Ok(None),
@@ -87,12 +207,16 @@ fn value(question: &Question, given: &Value) -> Result<Option<AnswerValue>, Fiel
         (QuestionKind::Text, Value::String(typed)) => AnswerValue::Text(text::parse(typed)?),
         (QuestionKind::Text, _) => return Err(wrong("malformed", "it is a text")),
         (QuestionKind::Checkbox, Value::Bool(is_ticked)) => AnswerValue::Checkbox(*is_ticked),
+        (QuestionKind::Checkbox, _) if channel != Channel::Api => AnswerValue::Checkbox(true),
         (QuestionKind::Checkbox, _) => return Err(wrong("malformed", "it is true or false")),
         (QuestionKind::Number, _) => {
-            let number = given
-                .as_number()
-                .cloned()
-                .or_else(|| text::clean(given.as_str()?).parse::<Number>().ok());
+            let number = given.as_number().cloned().or_else(|| {
+                let typed = text::clean(given.as_str()?);
+                match channel {
+                    Channel::Api => typed.parse::<Number>().ok(),
+                    Channel::Form { decimal_mark, .. } => typed_number(&typed, decimal_mark),
+                }
+            });
             AnswerValue::Number(
                 number
                     .and_then(|it| it.to_string().parse().ok())

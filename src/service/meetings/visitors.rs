@@ -4,7 +4,7 @@ use mesto_booking::{
     Instant, Interval,
     accounts::account::User,
     bookings::info::Guest,
-    ids::VisitorId,
+    ids::{SpaceId, UserId, VisitorId},
     instant::DAY_MS,
     meetings::{MeetingCommand, visitor::Visitor},
     query,
@@ -14,7 +14,9 @@ use mesto_booking::{
 
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write,
-    accounts::user_list::user_named, spaces::schedule::Schedule, write::outcome,
+    accounts::{directory::sees_members, user_list::user_named},
+    spaces::schedule::Schedule,
+    write::outcome,
 };
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -48,7 +50,7 @@ impl Service {
             let host = match wanted
                 .host
                 .as_deref()
-                .map(|name| user_named(view, name).map(|it| it.id))
+                .map(|name| known_host(view, space, name))
             {
                 None => (!is_staff).then_some(caller.user),
                 Some(host) if is_staff => Some(host.ok_or(Failure::NotFound("user"))?),
@@ -140,6 +142,28 @@ impl Service {
         let found = self.read_local(|view| shown(view, query::visitor(view.store, id)?))?;
         found.found_or(Failure::NotFound("visitor"))
     }
+}
+
+/// The account that a request names as a host. Ids can be guessed, and the list of visitors shows the host's name. So a caller
+/// who may not search the members names by id only themselves, or somebody whose booking they can see.
+fn known_host(view: &ReadView<'_>, space: SpaceId, name: &str) -> Option<UserId> {
+    let user = user_named(view, name)?.id;
+    let has_booked = || {
+        let page = query::bookings_of_user(
+            view.store,
+            user,
+            None,
+            None,
+            query::MAX_PAGE_ITEMS,
+            view.now,
+        );
+        page.items.iter().any(|it| it.space == space)
+    };
+    let is_known = name.trim().parse::<UserId>().is_err()
+        || view.caller.is_some_and(|it| it.user == user)
+        || sees_members(view)
+        || has_booked();
+    is_known.then_some(user)
 }
 
 pub(crate) fn shown(view: &ReadView<'_>, visitor: Visitor) -> Option<ShownVisitor> {

@@ -7,7 +7,7 @@ use mesto_booking::{
     instant::{HOUR_MS, MINUTE_MS},
     query,
 };
-use mesto_service::{Context, Write};
+use mesto_service::{Context, Write, bookings::channel::Channel};
 use serde_json::{Value, json};
 
 use super::{
@@ -247,7 +247,9 @@ pub(super) async fn undo(world: &mut World) -> Checked {
         })
         .expect("its desk");
     let write = Write::unkeyed(&Context::new("undo"));
-    let restored = service.restore_booking(&caller, &write, &before).await;
+    let restored = service
+        .restore_booking(&caller, &write, Channel::Api, &before)
+        .await;
     world
         .log
         .push(format!("{who} restores {} -> {}", old.id, restored.is_ok()));

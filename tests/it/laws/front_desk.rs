@@ -1,7 +1,13 @@
 //! The front desk's own actions: walk-ins, Undo, and changes of address.
 
 use mesto_booking::bookings::info::{Guest, NewInfo};
-use mesto_service::{Context, Write, bookings::booking::NewBooking};
+use mesto_service::{
+    Context, Write,
+    bookings::{
+        booking::{NewBooking, NewDetails},
+        channel::Channel,
+    },
+};
 use serde_json::json;
 
 use super::{
@@ -37,7 +43,13 @@ pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
         answers: Default::default(),
         attendees: Default::default(),
     };
-    let seated = service.book_with(&caller, &write(), wanted, &info).await;
+    let details = NewDetails {
+        info,
+        ..NewDetails::default()
+    };
+    let seated = service
+        .book(&caller, &write(), Channel::Api, wanted, &details)
+        .await;
     world.log.push(format!(
         "{who} seats a walk-in at {desk} -> {}",
         seated.is_ok()

@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
-use mesto_booking::{Instant, bookings::desk_code::DeskCode, spaces::layout::Desk};
-use mesto_service::Failure;
+use mesto_booking::{bookings::desk_code::DeskCode, spaces::layout::Desk};
+use mesto_service::{Failure, bookings::check_ins::Scan, meetings::questions::GivenAnswers};
 use qrcodegen::{QrCode, QrCodeEcc};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -24,6 +24,10 @@ pub struct DeskCheckInRequest {
     #[serde(default)]
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
+    /// The answers to the desk's `questions`, by key, if the check-in creates a booking.
+    #[serde(default)]
+    #[schema(value_type = Object, required = false)]
+    pub answers: GivenAnswers,
 }
 
 /// The check-in code of a desk.
@@ -40,12 +44,16 @@ pub struct DeskCodeBody {
 }
 
 impl DeskCheckInRequest {
-    pub fn parse(&self) -> Result<(DeskCode, Option<Instant>), Failure> {
+    pub fn parse(&self) -> Result<Scan, Failure> {
         let mut fields = Fields::new();
         let code = fields.parse("/code", &mesto_service::text::code(&self.code));
         let ends_at = self.ends_at.as_deref();
         let ends_at = ends_at.and_then(|text| fields.instant("/ends_at", text));
-        fields.finish(code.map(|code| (code, ends_at)))
+        fields.finish(code.map(|code| Scan {
+            code,
+            ends_at,
+            answers: self.answers.clone(),
+        }))
     }
 }
 

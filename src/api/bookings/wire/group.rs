@@ -4,6 +4,7 @@ use mesto_booking::bookings::group_and_series::MAX_SEATS;
 use mesto_service::{
     Failure,
     bookings::groups::{NewGroup, NewSeat, ShownGroup},
+    meetings::questions::GivenAnswers,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -25,6 +26,10 @@ pub struct GroupRequest {
     /// The seats, at most 20, all in one space.
     #[schema(min_items = 1, max_items = 20)]
     pub seats: Vec<SeatRequest>,
+    /// The answers to the desks' `questions`, by key. Each seat gets those that its desk asks.
+    #[serde(default)]
+    #[schema(value_type = Object, required = false)]
+    pub answers: GivenAnswers,
 }
 
 /// A seat of a group.
@@ -89,6 +94,7 @@ impl GroupRequest {
             starts_at,
             ends_at,
             seats,
+            answers: self.answers.clone(),
         }))
     }
 }

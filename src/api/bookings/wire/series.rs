@@ -123,6 +123,10 @@ pub struct SeriesChangeRequest {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
     pub title: Option<Option<String>>,
+    /// All answers from now on.
+    #[serde(default)]
+    #[schema(value_type = Option<Object>)]
+    pub answers: Option<GivenAnswers>,
 }
 
 /// A series.
@@ -302,11 +306,14 @@ impl SeriesCancelRequest {
 impl SeriesChangeRequest {
     pub fn parse(&self) -> Result<SeriesEdit, Failure> {
         let mut fields = Fields::new();
-        if [&self.desk, &self.start_time, &self.end_time] == [&None; 3] && self.title.is_none() {
+        if [&self.desk, &self.start_time, &self.end_time] == [&None; 3]
+            && self.title.is_none()
+            && self.answers.is_none()
+        {
             fields.refuse(
                 "",
                 "empty",
-                "name a desk, a start time, an end time or a title",
+                "name a desk, a start time, an end time, a title or answers",
             );
         }
         let mut minute = |pointer, text: Option<&str>, last| {
@@ -317,6 +324,7 @@ impl SeriesChangeRequest {
             minute
         };
         let edit = SeriesEdit {
+            answers: self.answers.clone(),
             start_minute: minute("/start_time", self.start_time.as_deref(), 24 * 60 - 1),
             end_minute: minute("/end_time", self.end_time.as_deref(), 24 * 60),
             from: bound(&mut fields, "/from", self.from.as_deref()),

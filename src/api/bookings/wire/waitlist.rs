@@ -6,6 +6,7 @@ use mesto_booking::{query::Waiting, spaces::layout::MAX_FEATURES};
 use mesto_service::{
     Failure,
     bookings::waitlist::{NewWait, WaitTarget},
+    meetings::questions::GivenAnswers,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -54,6 +55,10 @@ pub struct WaitRequest {
     #[serde(default)]
     #[schema(pattern = "^(usr_[0-9a-f][0-9a-hjkmnp-tv-z]{12}|[^@ ]+@[^@ ]+)$")]
     pub user: Option<String>,
+    /// The answers to the desks' `questions`, by key. The booking gets those that its desk asks.
+    #[serde(default)]
+    #[schema(value_type = Object, required = false)]
+    pub answers: GivenAnswers,
 }
 
 /// A waitlist entry.
@@ -134,6 +139,7 @@ impl WaitRequest {
             starts_at,
             ends_at,
             hold: self.hold,
+            answers: self.answers.clone(),
         }))
     }
 

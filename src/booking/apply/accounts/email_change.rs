@@ -35,6 +35,7 @@ impl Entry<'_> {
         self.check_domain(&email)?;
         self.check_email_is_free(&email)?;
         let mut user = self.account(id)?;
+        self.check_can_return_invitations(&user)?;
         self.replace_email(&mut user, email);
         // A password reset from the new address revokes what was created before this time.
         if user.email_verified_at.replace(self.now()).is_none() {
@@ -63,6 +64,7 @@ impl Entry<'_> {
 
     /// Gives the user an address that is free, and ends every link that went to the old one. The caller saves the user.
     pub(super) fn replace_email(&mut self, user: &mut User, new: Email) {
+        self.return_invitations(user);
         keys::USER_BY_EMAIL.put(self.store, &new, &user.id);
         if let Some(old) = user.email.replace(new) {
             keys::USER_BY_EMAIL.delete(self.store, &old);

@@ -1,6 +1,7 @@
 //! Commands about accounts: users, sessions, tokens, invitations, two-factor authentication and keys.
 
 mod access;
+mod address_erasure;
 mod api_tokens;
 mod copied_invitations;
 mod details;

@@ -9,7 +9,7 @@ use crate::{
         token::Purpose,
     },
     apply::{Entry, check_version},
-    format::Added,
+    format::{self, Added},
     ids::{MembershipPlanId, SessionId, UserId},
     keys,
     mail::Preferences,
@@ -214,6 +214,11 @@ impl Entry<'_> {
                 self.drop_api_tokens_of(id);
                 self.leave_all_lists(id);
                 self.cancel_guests_of(id);
+                if let Some(team) = user.team()
+                    && format::ends_invitations_on_suspension(self.stamp.format)
+                {
+                    self.withdraw_team_invitations_by(id, team);
+                }
             }
             _ if gets_status => self.note(Identity::Admitted { user: id }),
             _ => {}
@@ -260,9 +265,11 @@ impl Entry<'_> {
         if user.status == UserStatus::Erased {
             return;
         }
-        if !is_stranger(self.store, &user) {
+        if format::erases_addresses_everywhere(self.stamp.format) || !is_stranger(self.store, &user)
+        {
             self.take_over_invitations(&user);
         }
+        self.begin_address_erasure(&user);
         if let Some(email) = user.email.take() {
             keys::USER_BY_EMAIL.delete(self.store, &email);
             self.forget_invitations_of(&email);

@@ -13,8 +13,13 @@ use crate::{
     ids::{BookingId, DeskId, GroupId, SeriesId, UserId},
     keys,
     mail::Topic,
-    meetings::{approval::Approval, attendee::check_people, question::check_answers},
+    meetings::{
+        approval::Approval,
+        attendee::check_people,
+        question::{Answer, check_answers},
+    },
     memberships::settlement::Cause,
+    query,
     reply::{Outcome, Refusal},
     secret::TokenHash,
 };
@@ -27,9 +32,18 @@ pub(in crate::apply) struct Draft {
     pub(in crate::apply) hold: Option<Hold>,
     pub(in crate::apply) info: Option<NewInfo>,
     pub(in crate::apply) request_token: Option<TokenHash>,
+    /// Answers that were given for several desks. The booking gets those that its own desk asks for.
+    pub(in crate::apply) shared_answers: Option<Vec<Answer>>,
 }
 
 impl Draft {
+    pub(in crate::apply) fn answering(shared_answers: Option<Vec<Answer>>) -> Self {
+        Draft {
+            shared_answers,
+            ..Draft::default()
+        }
+    }
+
     pub(in crate::apply) fn with(info: Option<NewInfo>) -> Self {
         Draft {
             info,
@@ -60,13 +74,20 @@ impl Entry<'_> {
     }
 
     /// Makes a booking, and charges it.
-    pub(in crate::apply) fn create(&mut self, admitted: &Admitted, draft: Draft) -> Booking {
+    pub(in crate::apply) fn create(&mut self, admitted: &Admitted, mut draft: Draft) -> Booking {
         let Admitted {
             desk,
             placement,
             policy,
             ..
         } = admitted;
+        if let Some(mut answers) = draft.shared_answers {
+            let questions = query::questions_at(self.store, desk);
+            answers.retain(|answer| questions.iter().any(|it| it.is_answered_by(answer)));
+            if !answers.is_empty() {
+                draft.info.get_or_insert_default().answers = Added(Some(answers));
+            }
+        }
         let booking = Booking {
             id: BookingId::assigned(self.stamp.index, self.ordinal()),
             user: admitted.user,

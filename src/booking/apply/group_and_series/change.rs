@@ -3,7 +3,10 @@
 
 use super::limit_reasons;
 use crate::{
-    apply::{Entry, bookings::Patch},
+    apply::{
+        Entry,
+        bookings::{Details, Patch},
+    },
     bookings::group_and_series::{Conflict, SeriesChange},
     reply::{Outcome, Refusal},
 };
@@ -37,7 +40,11 @@ impl Entry<'_> {
             let patch = Patch {
                 to: Some((*to).into()),
                 title: change.title.clone(),
-                ..Patch::default()
+                details: change.answers.0.clone().map(|answers| Details {
+                    answers: Some(answers),
+                    attendees: None,
+                }),
+                expected_version: None,
             };
             match self.change_booking(*id, patch) {
                 Ok(_) => self.settle_marked(),

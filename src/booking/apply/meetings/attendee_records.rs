@@ -1,7 +1,7 @@
 //! Finding attendees by account or by address, and erasing them.
 
 use crate::{
-    accounts::account::User,
+    accounts::account::{Role, User},
     apply::{Entry, guests::over_at},
     bookings::booking::Booking,
     format,
@@ -11,8 +11,10 @@ use crate::{
         self,
         timer::{Timer, TimerKind},
     },
+    ledger::EventKind,
     meetings::attendee::{Attendance, Attendee, Person},
     query,
+    reply::Refusal,
 };
 
 /// The most bookings from which one entry erases an attendee.
@@ -70,6 +72,43 @@ impl Entry<'_> {
         }
     }
 
+    /// The bookings whose invitations an account holds only because it claims an address, newest first. It lists one more than
+    /// can be given back at once.
+    fn claimed_invitations(&self, user: &User) -> Vec<BookingId> {
+        let is_claim = user.role == Role::Member
+            && user.email_verified_at.is_none()
+            && !crate::imports::needs_invitation(self.store, user);
+        if !is_claim || !format::keeps_invitations_with_addresses(self.stamp.format) {
+            return Vec::new();
+        }
+        keys::BOOKING_OF_ATTENDEE.newest_of(self.store, user.id, None, MAX_OF_ADDRESS + 1)
+    }
+
+    /// Refuses a member's own change of address that would keep some of those invitations.
+    pub(in crate::apply) fn check_can_return_invitations(
+        &self,
+        user: &User,
+    ) -> Result<(), Refusal> {
+        if self.claimed_invitations(user).len() > MAX_OF_ADDRESS {
+            return Err(Refusal::EmailUnverified);
+        }
+        Ok(())
+    }
+
+    /// Gives the invitations back to an address that an account leaves without having verified it.
+    pub(in crate::apply) fn return_invitations(&mut self, user: &User) {
+        for booking in self.claimed_invitations(user).into_iter().rev() {
+            for mut attendee in keys::ATTENDEE.all_of(self.store, booking) {
+                if attendee.user == Some(user.id) && attendee.person.email == user.email {
+                    self.unindex_attendee(booking, &attendee);
+                    attendee.user = None;
+                    keys::ATTENDEE.put(self.store, (booking, attendee.number), &attendee);
+                    self.index_attendee(booking, &attendee);
+                }
+            }
+        }
+    }
+
     /// A booking whose end changes gets a second timer. Both look at the booking as it is then. They are due at whole UTC days, so
     /// that repeated changes set the same one.
     pub(super) fn attendees_expire(&self, booking: &Booking) -> Timer {
@@ -123,6 +162,17 @@ impl Entry<'_> {
                 keys::ATTENDEE.put(self.store, (*booking, erased.number), &erased);
             }
             keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, *booking));
+            // A list that was read before must not bring the address back.
+            if format::erases_addresses_everywhere(self.stamp.format) {
+                let booking = self.stored_booking(*booking);
+                self.record(
+                    booking.space,
+                    EventKind::DetailsChanged {
+                        booking: booking.id,
+                    },
+                );
+                self.commit_version(booking);
+            }
         }
         bookings.len() > MAX_ERASED
     }

@@ -6,7 +6,7 @@ use crate::{
     authorization::own_booking,
     bookings::{booking::Booking, judge::guests::check_capacity},
     command::Actor,
-    format,
+    format::{self, Added},
     ids::BookingId,
     keys,
     ledger::EventKind,
@@ -25,6 +25,9 @@ impl Entry<'_> {
                 if attendee.is_invited() {
                     self.email_attendee(booking, &mut attendee, Topic::Cancelled);
                 }
+                let is_remembered = attendee.state == Attendance::Declined
+                    && format::keeps_invitations_with_addresses(self.stamp.format);
+                attendee.had_declined = Added(is_remembered.then_some(()));
                 attendee.state = Attendance::Removed;
                 self.save_attendee(booking, &attendee);
             }
@@ -65,11 +68,18 @@ impl Entry<'_> {
         let mut next = listed.last().map_or(0, |it| it.number + 1);
         for person in people {
             let old = listed.iter().find(|it| it.person.is(&person));
-            if let Some(old) = old.filter(|it| it.state != Attendance::Removed) {
+            let is_listed = |it: &&Attendee| it.state != Attendance::Removed;
+            if let Some(old) = old.filter(|it| is_listed(it) || it.had_declined.0.is_some()) {
+                let state = if is_listed(&old) {
+                    old.state
+                } else {
+                    Attendance::Declined
+                };
                 self.save_attendee(
                     booking,
                     &Attendee {
                         person,
+                        state,
                         ..old.clone()
                     },
                 );
@@ -88,6 +98,7 @@ impl Entry<'_> {
                 emailed: false,
                 missed_change: false,
                 arrived_at: None,
+                had_declined: Added(None),
             };
             next += u16::from(old.is_none());
             if let Some(old) = old {

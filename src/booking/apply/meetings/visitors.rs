@@ -127,7 +127,7 @@ impl Entry<'_> {
         }
     }
 
-    fn erase_visitor(&mut self, visitor: &Visitor) {
+    pub(in crate::apply) fn erase_visitor(&mut self, visitor: &Visitor) {
         keys::VISITOR.delete(self.store, visitor.id);
         keys::VISITOR_OF_DAY.remove(
             self.store,

@@ -120,7 +120,7 @@ impl Entry<'_> {
         }
     }
 
-    pub(super) fn withdraw_team_invitations_by(&mut self, user: UserId, team: TeamId) {
+    pub(in crate::apply) fn withdraw_team_invitations_by(&mut self, user: UserId, team: TeamId) {
         for invitation in crate::query::invitations_of_team(self.store, team) {
             if invitation.invited_by == user {
                 self.remove_team_invitation(invitation.id);

@@ -81,6 +81,7 @@ pub(crate) fn join_waitlist(
     hold: bool,
 ) -> Command {
     Command::JoinWaitlist {
+        answers: Default::default(),
         for_user: None,
         wanted: Wanted {
             hall,

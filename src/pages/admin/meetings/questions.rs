@@ -2,7 +2,9 @@
 
 use maud::{Markup, html};
 use mesto_api::{meetings::wire::question::QuestionBody, problem::Problem};
-use mesto_booking::meetings::question::{MAX_QUESTIONS, Question, QuestionKind};
+use mesto_booking::meetings::question::{
+    GENERATED_KEY_PREFIX, MAX_QUESTIONS, Question, QuestionKind,
+};
 
 use crate::{
     admin::inputs::{Draft, FormField},
@@ -76,23 +78,20 @@ pub(in crate::admin) fn fields(
     }
 }
 
-/// The questions of a form; `None` if it has no editor. A row without a label is none, and a new one gets a key that no other has.
+/// The questions of a form; `None` if it has no editor. A row without a label is none, and a new one gets a key that no
+/// question anywhere has had. It comes from the form's own key, so that a retry is the same request.
 pub(in crate::admin) fn of_form(form: &Form) -> Option<Vec<QuestionBody>> {
     form.all(&name(0, "label")).first()?;
-    let mut keys =
-        Vec::from_iter((0..MAX_QUESTIONS).filter_map(|number| form.optional(&name(number, "key"))));
-    let mut question = |number: usize| {
+    let seed = form.write().key?;
+    let question = |number: usize| {
         let (label, kind) = (
             form.optional(&name(number, "label"))?,
             form.text(&name(number, "type")),
         );
-        let new_key = || {
-            (1..=2 * MAX_QUESTIONS)
-                .map(|it| format!("question_{it}"))
-                .find(|it| !keys.contains(it))
-        };
-        let key = form.optional(&name(number, "key")).or_else(new_key)?;
-        keys.push(key.clone());
+        let key = form.optional(&name(number, "key")).unwrap_or_else(|| {
+            let hash = blake3::hash(format!("{} {number}", seed.as_str()).as_bytes());
+            format!("{GENERATED_KEY_PREFIX}{}", &hash.to_hex()[..8])
+        });
         let options = form.text(&name(number, "options"));
         let options = options
             .lines()
@@ -108,5 +107,5 @@ pub(in crate::admin) fn of_form(form: &Form) -> Option<Vec<QuestionBody>> {
             required: form.optional(&name(number, "required")).is_some(),
         })
     };
-    Some((0..MAX_QUESTIONS).filter_map(&mut question).collect())
+    Some((0..MAX_QUESTIONS).filter_map(question).collect())
 }

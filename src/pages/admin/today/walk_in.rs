@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::booking::BookingRequest, problem::Problem};
 use mesto_booking::{Instant, Interval, spaces::layout::DeskKind};
-use mesto_service::bookings::today::TodayDesk;
+use mesto_service::{bookings::booking::NewDetails, bookings::today::TodayDesk};
 
 use super::{PATH, Params, Screen, whole_page};
 use crate::{
@@ -97,7 +97,10 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
     let StaffContext { ctx, caller, .. } = &staff_ctx;
     let space = form.text("space");
     let seated = async {
-        let info = info_of(&form)?;
+        let details = NewDetails {
+            info: info_of(&form)?,
+            answers: form.answers(),
+        };
         let place = form.text("place");
         let mut parts = place.split(' ').map(str::to_owned);
         let request = BookingRequest {
@@ -111,9 +114,12 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
             Some(_) => Some(picked(&staff_ctx, &space, &form, "host").await?),
             None => ctx.service().no_host(),
         };
-        write(|| ctx.service().book_with(caller, &keyed, wanted, &info))
-            .await
-            .0
+        write(|| {
+            ctx.service()
+                .book(caller, &keyed, form.channel(), wanted, &details)
+        })
+        .await
+        .0
     };
     let seated = seated.await;
     let params = Params {

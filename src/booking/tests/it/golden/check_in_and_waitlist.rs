@@ -84,6 +84,7 @@ fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         zones: Vec::new(),
     };
     let join = |hour: u64, hold: bool| Command::JoinWaitlist {
+        answers: Default::default(),
         for_user: Some(user),
         wanted: Wanted {
             hall: HallId::from_number(0x4_0000),

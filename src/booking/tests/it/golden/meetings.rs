@@ -151,6 +151,7 @@ fn meetings_keep_their_bytes() {
     ];
     golden.pin("actions", actions);
     let change = SeriesChange {
+        answers: Default::default(),
         series: SeriesId::from_number(13),
         from: at,
         moves: vec![(booking, to)],
@@ -201,6 +202,7 @@ fn meetings_keep_their_bytes() {
         ],
     );
     let attendee = |state| Attendee {
+        had_declined: Default::default(),
         number,
         person: person.clone(),
         user: Some(user),

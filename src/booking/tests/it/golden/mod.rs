@@ -8,6 +8,7 @@
 mod access;
 mod admin;
 mod allowances;
+mod answers_everywhere;
 mod branding;
 mod check_in_and_waitlist;
 mod copied_links;
@@ -366,7 +367,10 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
         (
             "create_group",
             member,
-            Command::CreateGroup { seats: vec![seat] },
+            Command::CreateGroup {
+                answers: Default::default(),
+                seats: vec![seat],
+            },
         ),
         (
             "cancel_group",

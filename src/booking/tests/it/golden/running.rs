@@ -19,6 +19,7 @@ fn the_commands_and_the_rule_keep_their_bytes() {
         expected_version: Some(2),
     };
     let scan = Command::BookAtDesk {
+        answers: Default::default(),
         since: Since,
         desk: DeskId::from_number(7),
         code: "0123456789abcdef".parse().unwrap(),

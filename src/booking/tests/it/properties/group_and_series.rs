@@ -241,7 +241,14 @@ impl Pair {
             }
         };
         let seats = seats_named;
-        self.compare_all(actor, Command::CreateGroup { seats }, expected);
+        self.compare_all(
+            actor,
+            Command::CreateGroup {
+                answers: Default::default(),
+                seats,
+            },
+            expected,
+        );
     }
 
     fn series(

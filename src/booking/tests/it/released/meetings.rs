@@ -229,6 +229,7 @@ fn series(world: &mut World, user: UserId, desk: DeskId) {
         )
     });
     let change = SeriesChange {
+        answers: Default::default(),
         series: series.id,
         from: moment(1, 0),
         moves: later.collect(),

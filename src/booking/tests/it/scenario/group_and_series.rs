@@ -36,7 +36,13 @@ impl Story {
                 let interval = self.interval(interval);
                 let seat = |text: &&str| self.seat(text, interval, line);
                 let seats = seats.iter().map(seat).collect();
-                (self.actor(who), Command::CreateGroup { seats })
+                (
+                    self.actor(who),
+                    Command::CreateGroup {
+                        answers: Default::default(),
+                        seats,
+                    },
+                )
             }
             [who, "dissolves", group] => (
                 self.actor(who),
@@ -181,6 +187,7 @@ fn group(world: &World, desks: &[DeskId], emails: &[Email]) -> Command {
         placement: world.place(*desk, hour(2, 10)),
     };
     Command::CreateGroup {
+        answers: Default::default(),
         seats: desks.iter().zip(emails).map(seat).collect(),
     }
 }

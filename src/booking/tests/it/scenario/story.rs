@@ -374,6 +374,7 @@ impl Story {
                 let desk = self.desk(label);
                 let coded = line.options.get("code").map_or(desk, |of| self.desk(of));
                 let command = Command::BookAtDesk {
+                    answers: Default::default(),
                     since: Default::default(),
                     desk,
                     code: query::desk_code(&self.world.store, coded).unwrap(),

@@ -28,6 +28,7 @@ impl Story {
                 (
                     self.actor(who),
                     Command::JoinWaitlist {
+                        answers: Default::default(),
                         for_user: line.options.get("for").map(|name| self.user(name)),
                         wanted,
                         placements,

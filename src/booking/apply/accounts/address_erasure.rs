@@ -1,0 +1,105 @@
+//! Erasing an account's address where it stands as a guest's, a requester's or a visitor's.
+//!
+//! Those are not indexed by address, so they are searched: the first step with the erasure, and the rest by a timer. Only a verified
+//! address is searched for, or anybody could register an address to remove its owner's visits.
+
+use crate::{
+    accounts::account::{AddressSearch, User},
+    apply::Entry,
+    bookings::info::{BookingInfo, Guest},
+    format,
+    ids::{BookingId, UserId, index_of},
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    ledger::EventKind,
+    text::Email,
+};
+
+/// How many bookings' texts, and how many visitors, one step looks at.
+const STEP_RECORDS: usize = 1_000;
+const STEP_PAUSE_MS: u64 = 200;
+/// Stands for a guest whose booking stays.
+const ERASED_NAME: &str = "–";
+
+impl Entry<'_> {
+    pub(super) fn begin_address_erasure(&mut self, user: &User) {
+        if let Some(address) = &user.email
+            && user.email_verified_at.is_some()
+            && format::erases_addresses_everywhere(self.stamp.format)
+        {
+            let search = AddressSearch {
+                address_hash: hash(address),
+                index: self.stamp.index,
+                booking: None,
+                visitor: None,
+            };
+            self.search_for_address(user.id, search);
+        }
+    }
+
+    pub(in crate::apply) fn continue_address_erasure(&mut self, user: UserId) {
+        let search = keys::ADDRESS_SEARCH.get(self.store, user);
+        keys::ADDRESS_SEARCH.delete(self.store, user);
+        self.search_for_address(user, search.expect("it is stored with its timer"));
+    }
+
+    fn search_for_address(&mut self, user: UserId, mut search: AddressSearch) {
+        let AddressSearch {
+            address_hash,
+            index,
+            ..
+        } = search;
+        let is_meant = |person: &Guest, id: u64| {
+            index_of(id) <= index && person.email.as_ref().map(hash) == Some(address_hash)
+        };
+        let infos = keys::booking_info::after(self.store, search.booking, STEP_RECORDS);
+        let visitors = keys::VISITOR.list(self.store, search.visitor, STEP_RECORDS);
+        let has_more = infos.len().max(visitors.len()) == STEP_RECORDS;
+        for (key, info) in infos {
+            search.booking = Some(key);
+            if (info.guest.as_ref()).is_some_and(|it| is_meant(&it.person, key.1.number())) {
+                self.erase_guest(key.1, info);
+            }
+        }
+        for visitor in visitors {
+            search.visitor = Some(visitor.id);
+            if is_meant(&visitor.person, visitor.id.number()) {
+                self.erase_visitor(&visitor);
+                self.record(
+                    visitor.space,
+                    EventKind::VisitorRemoved {
+                        visitor: visitor.id,
+                    },
+                );
+            }
+        }
+        if has_more {
+            keys::ADDRESS_SEARCH.put(self.store, user, &search);
+            self.arm(Timer {
+                due: self.now().plus_ms(STEP_PAUSE_MS),
+                kind: TimerKind::EraseAddress,
+                id: user.number(),
+            });
+        }
+    }
+
+    /// A requester wrote all of a booking's text. A host's text stays until the guest's own timer.
+    fn erase_guest(&mut self, id: BookingId, mut info: BookingInfo) {
+        let booking = self.stored_booking(id);
+        if info.request_token.0.is_some() {
+            self.erase_booking_info(&booking);
+        } else if let Some(guest) = &mut info.guest {
+            let name = ERASED_NAME.parse().expect("it is a name");
+            (guest.person, guest.emailed) = (Guest { name, email: None }, false);
+            keys::booking_info::put(self.store, &booking, &info);
+        }
+        self.record(booking.space, EventKind::DetailsChanged { booking: id });
+        self.commit_version(booking);
+    }
+}
+
+fn hash(address: &Email) -> [u8; 32] {
+    blake3::derive_key("mesto 2026 erased address", address.as_str().as_bytes())
+}

@@ -1,0 +1,129 @@
+//! What a command that books would do, without doing it.
+
+use super::Entry;
+use crate::{
+    Stamp, View,
+    authorization::managed_team,
+    bookings::{
+        booking::Booking,
+        dry_run::{self, Question},
+    },
+    command::{Actor, Command},
+    ids::index_of,
+    keys,
+    memberships::{
+        balance::{self, Use},
+        charges::{Source, quantities},
+        month::Booked,
+    },
+    reply::Outcome,
+    scratch_store::ScratchStore,
+    store::Store,
+};
+use std::collections::BTreeSet;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Preview {
+    pub makes_booking: bool,
+    /// The allowances that it would use more of, as far as the actor may know them.
+    pub uses: Vec<Use>,
+}
+
+/// Decides a command as the entry after `index`, and discards the result. A command that would be refused does nothing.
+#[must_use]
+pub fn preview(view: View<'_>, index: u64, actor: Actor, command: Command) -> Preview {
+    let stamp = Stamp {
+        index: index + 1,
+        now: view.now,
+        format: view.format,
+    };
+    let mut before = ScratchStore::over(view.store);
+    let mut entry = Entry::new(&mut before, stamp, keys::HEAD.get_or_default(view.store));
+    // With more timers due than one entry fires, the result is as good as this state allows.
+    entry.fire_due().ok();
+    let (head, next_ordinal, next_event) = (entry.head, entry.next_ordinal, entry.next_event);
+    let mut after = ScratchStore::over(&before);
+    let mut entry = Entry {
+        actor,
+        next_ordinal,
+        next_event,
+        ..Entry::new(&mut after, stamp, head)
+    };
+    entry.preview(&before, command)
+}
+
+impl Entry<'_> {
+    fn preview(&mut self, before: &dyn Store, command: Command) -> Preview {
+        let bookings = match self.decide(command) {
+            Ok(Outcome::Booking(booking)) => vec![booking],
+            Ok(Outcome::Group { bookings, .. } | Outcome::Series { bookings, .. }) => bookings,
+            Ok(Outcome::Waiting(wait)) => {
+                let hall = self.hall_of(&wait.wanted).ok();
+                let desk = hall.and_then(|hall| self.desks_of(&hall, &wait.wanted).pop());
+                let uses = desk.and_then(|desk| {
+                    let question = Question {
+                        actor: self.actor,
+                        for_user: Some(wait.user),
+                        desk: desk.id,
+                        moving: None,
+                        for_guest: false,
+                    };
+                    dry_run::uses(self.view(), &question, &[*wait.placements.of(desk.zone)]).ok()
+                });
+                return Preview {
+                    makes_booking: false,
+                    uses: uses.unwrap_or_default(),
+                };
+            }
+            _ => return Preview::default(),
+        };
+        self.settle_marked();
+        Preview {
+            makes_booking: (bookings.iter()).any(|it| index_of(it.id.number()) == self.stamp.index),
+            uses: self.uses_since(before, &bookings),
+        }
+    }
+
+    /// A colleague's allowances are not a group's organiser's to know, and a member's passes not their manager's.
+    fn uses_since(&self, before: &dyn Store, bookings: &[Booking]) -> Vec<Use> {
+        let Ok(authority) = self.authority() else {
+            return Vec::new();
+        };
+        let team = managed_team(self.store, self.actor);
+        let mut months = BTreeSet::new();
+        for booking in bookings.iter().filter(|it| !it.is_anonymous()) {
+            let (user, sees_all) = (booking.user, authority.covers_booking(booking));
+            let is_managed = || {
+                keys::USER
+                    .get(self.store, user)
+                    .is_some_and(|it| it.team() == team)
+            };
+            if sees_all || team.is_some() && is_managed() {
+                months.extend(
+                    Booked::from(booking)
+                        .months()
+                        .map(|it| (user, it, sees_all)),
+                );
+            }
+        }
+        let mut uses = Vec::new();
+        for (user, month, sees_all) in months {
+            let old = quantities(&balance::charged_days(before, user, month));
+            let balances = balance::of_member(self.store, user, month);
+            for (key, new) in quantities(&balance::charged_days(self.store, user, month)) {
+                let quantity = new.saturating_sub(old.get(&key).copied().unwrap_or(0));
+                let after = balances.iter().find(|it| it.key() == key.0);
+                let is_shown = |it: &&balance::Balance| {
+                    quantity > 0 && (sees_all || !matches!(it.source, Source::Pass(_)))
+                };
+                uses.extend(after.filter(is_shown).map(|after| Use {
+                    month,
+                    after: *after,
+                    cover: key.1,
+                    quantity,
+                }));
+            }
+        }
+        uses
+    }
+}
