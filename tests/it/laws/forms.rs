@@ -1,0 +1,324 @@
+//! Law 8: every form keeps its promise.
+//!
+//! The pages are walked by their own links, and each form that they show is sent in a world of its own: once with what it needs, and
+//! once with every field filled. None may book another day than its fields show, drop typed input, or cause overage without a warning.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::json;
+
+use crate::{
+    api::{
+        club::{Club, email, hours, local, succeeded, with_overage},
+        fixture::{Response, post},
+    },
+    pages::browser::{Browser, Form, forms_in},
+};
+
+/// The forms that must be reached, and must book or change something, for the walk to mean anything.
+const BOOKING_FORMS: [&str; 12] = [
+    "/admin/spaces/berlin/book",
+    "/admin/today",
+    "/bookings",
+    "/bookings/ID/move",
+    "/bookings/ID/undo",
+    "/desks/ID/check-in",
+    "/groups",
+    "/series",
+    "/series/ID/change",
+    "/spaces/berlin/for-team",
+    "/spaces/berlin/guest",
+    "/waitlist",
+];
+/// Pages and forms that are not about bookings.
+const UNRELATED: [&str; 5] = [
+    "/assets",
+    "/profile",
+    "/preferences",
+    "/sign-out",
+    "/team/invitations",
+];
+const OTHER_DAY: &str = "2026-03-20";
+
+/// Ann manages her team. She and Bo have used up their allowances, which permit overage.
+struct World {
+    club: Club,
+    /// Pages that a code, an email or a redirect leads to.
+    entrances: Vec<String>,
+}
+
+impl World {
+    async fn new() -> Self {
+        let club = Club::new(&["ann", "bo", "cy"]).await;
+        club.app.front_desk(&email("desk"), "berlin").await;
+        club.team(&["ann", "bo"], &[]).await;
+        for name in ["ann", "bo"] {
+            let allowances = ["desk", "room"].map(|kind| with_overage(hours(1, kind)));
+            club.plan(name, &allowances).await;
+            for place in [&club.desk, &club.room] {
+                club.book(
+                    name,
+                    place,
+                    if name == "ann" { "03-10" } else { "03-11" },
+                    (9, 10),
+                )
+                .await;
+            }
+        }
+        let (desk, room) = (club.desk.clone(), club.room.clone());
+        let moving = club.book("ann", &room, "03-12", (9, 10)).await;
+        let cancelled = club.book("ann", &desk, "03-13", (9, 10)).await;
+        club.cancel("ann", &cancelled).await;
+        club.book("cy", &desk, "03-16", (9, 10)).await;
+        let series =
+            json!({"desk": room, "starts_at": local("03-17", 9), "rrule": "FREQ=WEEKLY;COUNT=2"});
+        let series = succeeded(
+            club.call("ann", post("/api/v1/bookings/series").json(&series))
+                .await,
+        );
+        let question =
+            json!({"key": "postcode", "label": "Postcode", "type": "text", "required": true});
+        club.rules(
+            json!({"guests_per_member": 5, "book_running_slot": true, "questions": [question]}),
+        )
+        .await;
+        let code = club.read(&format!("desks/{desk}/check-in-code")).await;
+        let at = |page: &str, place: &str, date| {
+            let (from, to) = (local(date, 9), local(date, 11));
+            format!("/spaces/berlin/{page}?desk={place}&starts_at={from}&ends_at={to}")
+        };
+        let entrances = vec![
+            code["path"].as_str().expect("a path").to_owned(),
+            format!("/bookings/{cancelled}?done=cancelled"),
+            format!("/series/{}", series["id"].as_str().expect("an id")),
+            at("book", &room, "03-18"),
+            at("book", &room, "03-12") + &format!("&moving={moving}"),
+            at("together", &desk, "03-18"),
+            at("wait", &desk, "03-16"),
+            "/team".to_owned(),
+            "/".to_owned(),
+        ];
+        Self { club, entrances }
+    }
+
+    async fn overage(&self) -> Vec<String> {
+        let mut all = Vec::new();
+        for name in ["ann", "bo"] {
+            let balances = self.club.balances(name, "03").await;
+            all.extend(
+                balances
+                    .split(", ")
+                    .map(|it| it.split_once('+').unwrap_or_default().1.to_owned()),
+            );
+        }
+        all
+    }
+
+    /// The start of each active booking, by its id and version.
+    async fn bookings(&self) -> BTreeMap<String, String> {
+        let all = self.club.read("bookings?status=active&limit=100").await;
+        let all = all["items"].as_array().expect("items").iter();
+        all.map(|it| {
+            (
+                format!("{} {}", it["id"], it["version"]),
+                it["starts_at"].to_string(),
+            )
+        })
+        .collect()
+    }
+}
+
+fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
+    tag.split('>')
+        .next()?
+        .split_once(&format!(" {name}=\""))?
+        .1
+        .split('"')
+        .next()
+}
+
+/// A path without its ids and its query.
+fn shape(path: &str) -> String {
+    let parts = path.split(['?', '#']).next().unwrap_or_default().split('/');
+    Vec::from_iter(parts.map(|it| if it.contains('_') { "ID" } else { it })).join("/")
+}
+
+/// The HTML of each form that a page posts.
+fn posted_forms(page: &Response) -> Vec<String> {
+    let forms = page
+        .text
+        .split("<form")
+        .skip(1)
+        .filter_map(|it| it.split("</form>").next());
+    let forms = forms.filter(|it| attribute(it, "method") == Some("post"));
+    let is_related = |it: &&str| {
+        !UNRELATED
+            .iter()
+            .any(|path| attribute(it, "action").is_some_and(|it| it.starts_with(path)))
+    };
+    forms
+        .filter(is_related)
+        .map(|it| format!("<form{it}</form>"))
+        .collect()
+}
+
+/// Fills a form as a person would, and adds the marks that it types to `typed`.
+fn fill(html: &str, is_thorough: bool, typed: &mut Vec<String>) -> Form {
+    let mut form = forms_in(html, attribute(html, "action").expect("an action")).remove(0);
+    for select in html.split("<select").skip(1) {
+        let name = attribute(select, "name").expect("a name");
+        let mut values = select
+            .split("<option")
+            .skip(1)
+            .filter_map(|it| attribute(it, "value"));
+        // A manager books for a colleague, and for themselves.
+        if name == "user" && !is_thorough {
+            form = form.fill(name, values.last().expect("a member"));
+        } else if form.value(name).is_empty() {
+            form = form.fill(name, values.find(|it| !it.is_empty()).unwrap_or_default());
+        }
+    }
+    for tag in html
+        .split('<')
+        .filter(|it| it.starts_with("input") || it.starts_with("textarea"))
+    {
+        let (name, kind) = (
+            attribute(tag, "name").unwrap_or_default(),
+            attribute(tag, "type"),
+        );
+        let has = |flag: &str| {
+            tag.split('>')
+                .next()
+                .is_some_and(|it| it.split(' ').any(|it| it == flag))
+        };
+        let mark = format!("Typed{}x", typed.len());
+        let value = match kind.unwrap_or("text") {
+            "checkbox" | "radio" if has("checked") => {
+                attribute(tag, "value").unwrap_or("on").to_owned()
+            }
+            "date" if name == "date" && is_thorough => OTHER_DAY.to_owned(),
+            _ if !form.value(name).is_empty() => continue,
+            "time" if name.starts_with("end") => "20:00".to_owned(),
+            _ if ["user", "host"].contains(&name) => email("bo"),
+            "text" if name != "email" && (is_thorough || has("required")) => {
+                typed.push(mark.clone());
+                mark
+            }
+            _ => continue,
+        };
+        form = form.fill(name, &value);
+    }
+    form
+}
+
+/// Sends the form with this number on a page, and answers what is asked. Returns whether that made or changed anything.
+async fn send(
+    (name, page, number): (&str, &str, usize),
+    is_thorough: bool,
+    broken: &mut BTreeSet<String>,
+) -> bool {
+    let world = World::new().await;
+    let (overage, bookings) = (world.overage().await, world.bookings().await);
+    let mut browser = Browser::signed_in_as(&world.club.app, &email(name)).await;
+    let mut typed = Vec::new();
+    let first = fill(
+        &posted_forms(&browser.open(page).await)[number],
+        is_thorough,
+        &mut typed,
+    );
+    let (mut form, mut is_warned) = (first.clone(), false);
+    let response = loop {
+        is_warned |= !form.value("overage").is_empty();
+        let response = browser.submit(&form).await;
+        let is_question = ["id=\"overage\"", "id=\"questions\""]
+            .iter()
+            .any(|it| response.text.contains(it));
+        if !is_question || typed.len() > 20 || is_warned && response.text.contains("id=\"overage\"")
+        {
+            break response;
+        }
+        form = fill(&posted_forms(&response)[0], false, &mut typed);
+    };
+    let action = shape(&first.action);
+    let mut require = |holds: bool, what: &str| {
+        if !holds {
+            broken.insert(format!("{action} on {} {what}", shape(page)));
+        }
+    };
+    require(!response.status.is_server_error(), "fails");
+    let grew =
+        |(old, new): (&String, &String)| old.parse().unwrap_or(0.0) < new.parse().unwrap_or(0.0);
+    let has_overage = overage.iter().zip(&world.overage().await).any(grew);
+    require(
+        is_warned || !has_overage,
+        "causes overage without a warning",
+    );
+    for mark in &typed {
+        require(
+            response.text.contains(mark) || world.club.stores(mark),
+            "drops typed input",
+        );
+    }
+    let mut changed = world.bookings().await;
+    changed.retain(|id, _| !bookings.contains_key(id));
+    let shown = [first.value("date"), first.value("starts_at")]
+        .into_iter()
+        .find(|it| !it.is_empty());
+    if let (Some(shown), Some(start)) = (shown, changed.values().min()) {
+        require(
+            start.contains(&shown[..10]),
+            "books another day than it shows",
+        );
+    }
+    let is_new = !changed.is_empty()
+        && action != "/bookings/ID/move"
+        && action != "/bookings/ID/undo"
+        && action != "/series/ID/change";
+    let is_excused = name == "desk" || action.ends_with("for-team") || action.ends_with("title");
+    if is_new && !is_excused || action == "/waitlist" {
+        require(
+            typed.iter().any(|it| world.club.stores(it)),
+            "skips a required question",
+        );
+    }
+    response.status.is_redirection()
+}
+
+#[tokio::test]
+async fn every_form_keeps_its_promise() {
+    let world = World::new().await;
+    let (mut broken, mut working) = (BTreeSet::new(), BTreeSet::new());
+    let staff_pages = ["/admin/today", "/admin/spaces/berlin/book"].map(str::to_owned);
+    for (name, mut open) in [
+        ("ann", world.entrances.clone()),
+        ("desk", staff_pages.to_vec()),
+    ] {
+        let mut browser = Browser::signed_in_as(&world.club.app, &email(name)).await;
+        let (mut pages, mut actions) = (BTreeSet::new(), BTreeSet::new());
+        let mut at = 0;
+        while let Some(path) = open.get(at).cloned() {
+            at += 1;
+            let page = browser.open(&path).await;
+            let links = page.links("/").into_iter().filter(|_| name == "ann");
+            let links = links.filter(|link| !UNRELATED.iter().any(|it| link.starts_with(it)));
+            open.extend(links.filter(|it| pages.insert(shape(it))));
+            for (number, html) in posted_forms(&page).iter().enumerate() {
+                let action = shape(attribute(html, "action").expect("an action"));
+                if !actions.insert(action.clone()) {
+                    continue;
+                }
+                for is_thorough in [false, true] {
+                    if Box::pin(send((name, &path, number), is_thorough, &mut broken)).await {
+                        working.insert(action.clone());
+                    }
+                }
+            }
+        }
+    }
+    assert!(broken.is_empty(), "{broken:#?}");
+    let missing = Vec::from_iter(BOOKING_FORMS.iter().filter(|it| !working.contains(**it)));
+    assert!(
+        missing.is_empty(),
+        "never worked: {missing:?}; worked: {working:?}"
+    );
+}
