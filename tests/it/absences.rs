@@ -90,11 +90,7 @@ const RULES: &[Rule] = &[
     // One file stores bookings.
     (
         &["src/booking"],
-        &[
-            "keys::BOOKING.save",
-            "keys::BOOKING.save_new",
-            "keys::BOOKING.put",
-        ],
+        &["keys::BOOKING.save", "keys::BOOKING.save_new"],
         &["src/booking/apply/bookings/commit.rs"],
     ),
     // Only a replica applies commands.

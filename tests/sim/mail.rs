@@ -1,8 +1,8 @@
 //! A simulated mail server, and the check that it got the emails that the ledger demands.
 //!
 //! One transport serves all nodes, as one mail server would. It is down at times, and at times will not take an email, as its
-//! emails' names and the count of its tries decide. At the end every record that demands an email must have had one, or be
-//! recorded as failed, and there must be no email that no record speaks of.
+//! emails' names and the count of its tries decide. At the end every record that demands an email must have had one, be
+//! recorded as failed or be overtaken by a later one, and there must be no email that no record speaks of.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -137,8 +137,16 @@ pub(crate) fn check(
     let emails = server.emails.lock();
     let cursor = query::mail_outbox(&store).cursor;
     let mut failed = 0;
-    for record in query::ledger(&store, (0, 0), usize::MAX) {
+    // The threads that a later email has served. The ledger is read from its end.
+    let mut served = BTreeSet::new();
+    for record in query::ledger(&store, (0, 0), usize::MAX).iter().rev() {
         let event = &record.event;
+        let thread = mail::Thread::of(&event.kind);
+        let is_overtaken = thread.is_some_and(|it| served.contains(&it));
+        let name = EmailId::assigned(event.index, event.ordinal).to_string();
+        if emails.contains_key(&name) || mail::notification(&store, event, now).is_some() {
+            served.extend(thread);
+        }
         if mail::notification(&store, event, now).is_none()
             && mail::invitee(&store, event).is_none()
             && !demands_meeting_email(&store, event, now)
@@ -157,7 +165,7 @@ pub(crate) fn check(
             )));
         }
         let is_given_up = server.given_up.lock().contains(&email.to_string());
-        if !taken && !is_failed && !is_given_up {
+        if !taken && !is_failed && !is_given_up && !is_overtaken {
             let what = format!("the email of {event:?} was passed over by the cursor at {cursor}");
             return Err(Wrong::Never(what));
         }

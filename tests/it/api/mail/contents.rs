@@ -167,7 +167,7 @@ async fn a_guest_is_told_of_changes_and_of_a_release_or_the_host_learns_that_the
         let is_within_limit = number < usize::from(MAX_GUEST_EMAILS_PER_DAY);
         assert_eq!(moved.body["guest"]["emailed"], is_within_limit);
     }
-    let mut emails = sent(&app, 2 * usize::from(MAX_GUEST_EMAILS_PER_DAY) - 1).await;
+    let mut emails = sent(&app, 2).await;
     emails.retain(|it| it.to == "anna@example.com");
     assert!(
         emails

@@ -3,6 +3,7 @@
 mod branding;
 pub(crate) mod calendars;
 mod contents;
+mod floods;
 mod guests;
 mod invitations;
 pub(crate) mod mock_server;

@@ -3,7 +3,9 @@
 mod approval;
 mod attendees;
 mod devices;
+mod named_addresses;
 mod public_requests;
+mod questions;
 mod series;
 
 use std::{sync::Arc, time::Duration};
@@ -48,7 +50,7 @@ impl Club {
         succeeded(self.try_meeting(name, when, body).await)
     }
 
-    async fn set_capacity(&self, capacity: u16) {
+    pub(crate) async fn set_capacity(&self, capacity: u16) {
         let mut space = self.read("spaces/berlin/export").await;
         let desks = space["halls"][0]["desks"].as_array_mut().expect("desks");
         desks
@@ -64,7 +66,7 @@ impl Club {
             .await;
     }
 
-    async fn verify(&self, name: &str) {
+    pub(crate) async fn verify(&self, name: &str) {
         succeeded(self.call(name, post("/api/v1/me/email/verification")).await);
         let (_, token) = self.app.take_email().expect("a link");
         self.app
@@ -73,7 +75,7 @@ impl Club {
     }
 
     /// Sends the emails that are due, and returns them.
-    async fn emails(&self) -> Vec<Email> {
+    pub(crate) async fn emails(&self) -> Vec<Email> {
         let transport = Arc::new(MockTransport::default());
         let leader = Leader::begin(&self.app, Arc::clone(&transport) as _);
         tokio::time::pause();
@@ -90,7 +92,7 @@ impl Club {
         }
     }
 
-    async fn erase(&self, name: &str) {
+    pub(crate) async fn erase(&self, name: &str) {
         self.app
             .succeeds(delete(&format!("/api/v1/admin/users/{}", email(name))).token(OPERATOR))
             .await;
@@ -99,7 +101,7 @@ impl Club {
     }
 
     /// Whether this text is anywhere in the state.
-    fn stores(&self, text: &str) -> bool {
+    pub(crate) fn stores(&self, text: &str) -> bool {
         super::accounts::erasure::holds(&self.app, text)
     }
 }

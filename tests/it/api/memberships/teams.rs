@@ -428,3 +428,27 @@ async fn a_new_pass_pays_only_for_the_time_that_is_added_to_a_day() {
     club.book("anna", &club.room, "03-09", (15, 16)).await;
     assert_eq!(club.balances("anna", "03").await, "team 0/0+4, pass 1/10");
 }
+
+#[tokio::test]
+async fn a_managers_series_is_returned_and_their_invitations_end_with_a_suspension() {
+    use crate::api::club::{Club, email, local, succeeded};
+    let club = Club::new(&["manager", "anna", "boris"]).await;
+    club.team(&["manager", "anna"], &[]).await;
+    let series = json!({"desk": club.desk, "starts_at": local("03-03", 9), "user": email("anna"), "rrule": "FREQ=DAILY;COUNT=2"});
+    let series = succeeded(
+        club.call("manager", post("/api/v1/bookings/series").json(&series))
+            .await,
+    );
+    assert_eq!(series["bookings"].as_array().map(Vec::len), Some(2));
+
+    let invite = post("/api/v1/me/team/invitations").json(&json!({"email": email("boris")}));
+    let invitation = succeeded(club.call("manager", invite).await);
+    for status in ["disabled", "active"] {
+        club.set("manager", json!({"status": status})).await;
+    }
+    let id = invitation["id"].as_str().expect("an id");
+    let accept = post(&format!("/api/v1/me/team/invitations/{id}/accept"));
+    club.call("boris", accept)
+        .await
+        .is_problem(404, "not_found");
+}
