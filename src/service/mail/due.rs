@@ -1,5 +1,7 @@
 //! Reads the emails that are due: new ones from the ledger, and retries from the outbox.
 
+use std::collections::BTreeMap;
+
 use mesto_booking::{
     ids::EmailId,
     mail::{FailedEmail, MAX_AGE_MS, MAX_REPORTED},
@@ -63,9 +65,12 @@ impl Service {
             too_old: 0,
         };
         let has_read_all = self.look_ahead(backlog, from).await?;
+        let mut successors = BTreeMap::new();
         for _ in 0..BATCH_PAGES {
-            let read = self.read_local(|view| batch.read_page(view, backlog, of_any_age));
-            if !read?.value {
+            let read =
+                self.read_local(|view| batch.read_page(view, backlog, &mut successors, of_any_age));
+            // An email does not wait for the reading of further pages.
+            if !read?.value || !batch.new.is_empty() {
                 break;
             }
             yield_now().await;
@@ -136,8 +141,14 @@ impl Service {
 }
 
 impl Batch {
-    /// Returns whether to read another page.
-    fn read_page(&mut self, view: &ReadView<'_>, backlog: &Backlog, of_any_age: bool) -> bool {
+    /// Returns whether it has read a whole page. `successors` remembers which later emails will be sent.
+    fn read_page(
+        &mut self,
+        view: &ReadView<'_>,
+        backlog: &Backlog,
+        successors: &mut BTreeMap<EmailId, bool>,
+        of_any_age: bool,
+    ) -> bool {
         let from = EmailId::from_number(self.to).origin();
         let records = query::ledger(view.store, from, PAGE_RECORDS);
         for event in records.iter().map(|record| &record.event) {
@@ -145,9 +156,14 @@ impl Batch {
             if number >= backlog.end || self.new.len() == MAX_REPORTED {
                 return false;
             }
-            let successor = backlog.successor(event).and_then(|id| planned(view, id));
+            let is_sent = |id| {
+                *successors
+                    .entry(id)
+                    .or_insert_with(|| planned(view, id).is_some())
+            };
+            let is_overtaken = backlog.successor(event).is_some_and(is_sent);
             let is_old = !of_any_age && event.at.plus_ms(MAX_AGE_MS) < view.now;
-            match successor.is_none().then(|| plan(view, event)).flatten() {
+            match (!is_overtaken).then(|| plan(view, event)).flatten() {
                 None => {}
                 Some(Delivery {
                     content: Content::Booking,

@@ -89,6 +89,8 @@ struct Term {
     backlog: Backlog,
     /// The account that caused the last emails, and how many in a row.
     streak: (Option<UserId>, usize),
+    /// Whether the last batch only set emails aside, to reach those of another account. Retries wait until then.
+    is_making_way: bool,
     /// The emails that this leader has put on the waiting list.
     waiting: BTreeMap<Thread, EmailId>,
     health: Health,
@@ -128,6 +130,7 @@ impl Term {
             looked: 0,
             backlog: Backlog::default(),
             streak: (None, 0),
+            is_making_way: false,
             waiting: BTreeMap::new(),
             health: Health::default(),
             retries: VecDeque::new(),
@@ -229,7 +232,11 @@ impl Mailer {
         let limit = max_failed_emails(self.service.replica().format());
         term.is_catching_up |= self.service.mail_outbox()?.waiting > limit / 2;
         self.settle_slow(term).await?;
-        let retried = self.retry(term).await?;
+        let retried = if std::mem::take(&mut term.is_making_way) {
+            0
+        } else {
+            self.retry(term).await?
+        };
         let (sent, more) = self.send_new(term, limit).await?;
         self.report_outage(term).await?;
         Ok((retried + sent > 0 || more).then_some(retried + sent))
@@ -317,6 +324,8 @@ impl Mailer {
                 "skipped emails about events that are more than 48 hours old"
             );
         }
+        term.is_making_way =
+            more && sent == 0 && failed.len() > given_up && !term.health.is_unavailable();
         let passed = index_of(to).saturating_sub(index_of(batch.from));
         if (sent > 0 && to > batch.from) || !failed.is_empty() || passed >= QUIET_RECORDS {
             let cursor = self
