@@ -148,6 +148,8 @@ gates! {
     keeps_invitations_with_addresses = 9;
     /// Whether an erasure reaches every attendee, guest, requester and visitor with the account's address.
     erases_addresses_everywhere = 9;
+    /// Whether the daily limit counts only first emails to guests and attendees. The mailer merges and limits the later ones.
+    always_emails_changes = 9;
     /// Whether a suspension ends the invitations that a team's manager has made.
     ends_invitations_on_suspension = 9;
 }

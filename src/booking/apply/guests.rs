@@ -1,8 +1,8 @@
 //! Guests: their emails, and the timer that erases their data.
 //!
 //! Anybody's address can be typed in as a guest's. So an email to a guest holds no text of the host's choosing, and a member causes
-//! one only with a verified address, and only [`MAX_GUEST_EMAILS_PER_DAY`] a day. A guest who was told of a booking is always told
-//! of its cancellation or release, and of its changes within the daily limit.
+//! a first one only with a verified address, and only [`MAX_GUEST_EMAILS_PER_DAY`] a day. A guest who was told of a booking is always told
+//! of its cancellation, its release and its changes.
 //!
 //! The timer is first due a day after the booking, and then daily. So a change of the setting reaches every guest within a day.
 
@@ -75,12 +75,10 @@ impl Entry<'_> {
     }
 
     /// Whether the caller may cause one more email to a guest; if so, it is counted. Staff have no limit.
-    pub(super) fn count_guest_email(
-        &mut self,
-        booking: &Booking,
-        needs_verified_host: bool,
-    ) -> bool {
-        if self.require_staff_of(booking.space).is_ok() {
+    pub(super) fn count_guest_email(&mut self, booking: &Booking, is_first: bool) -> bool {
+        if !is_first && format::always_emails_changes(self.stamp.format)
+            || self.require_staff_of(booking.space).is_ok()
+        {
             return true;
         }
         let (host, today) = (booking.user, self.now().day());
@@ -88,7 +86,7 @@ impl Entry<'_> {
             .get(self.store, host)
             .is_some_and(|user| user.email_verified_at.is_some());
         let sent = keys::guest_emails::get(self.store, host, today);
-        let may = (is_verified || !needs_verified_host) && sent < MAX_GUEST_EMAILS_PER_DAY;
+        let may = (is_verified || !is_first) && sent < MAX_GUEST_EMAILS_PER_DAY;
         if may {
             keys::guest_emails::put(self.store, host, today, sent + 1);
         }

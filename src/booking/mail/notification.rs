@@ -114,6 +114,8 @@ pub fn notification_of_any_age(
         Addressee::User => {
             is_news_for_user(store, event, topic, &booking, now).then_some(booking.user)?
         }
+        // Its restoring has its own email, which may go first.
+        Addressee::Guest if topic == Topic::Cancelled && booking.is_active() => return None,
         Addressee::Guest => {
             let guest = keys::booking_info::get(store, &booking).guest?;
             return Some(to(booking.user, guest.person.email?, false));

@@ -17,6 +17,7 @@ use mesto_booking::{
 };
 
 use super::{
+    backlog::cause_of,
     plan::{Origin, Recipient, language_of},
     quoting::{Quoted, UserText, is_proven},
 };
@@ -247,10 +248,7 @@ fn about_booking(
 pub(super) fn has_proven_authors(view: &ReadView<'_>, booking: &Booking) -> bool {
     let mut events = query::events_of_entry(view.store, index_of(booking.id.number()));
     let made = events.find(|it| it.kind.booking() == Some(booking.id));
-    let maker = made.and_then(|it| match it.actor {
-        Actor::Member(user) => Some(user),
-        Actor::Operator | Actor::System => None,
-    });
+    let maker = made.as_ref().and_then(cause_of);
     let authors = maker.into_iter().chain([booking.user]);
     authors
         .filter_map(|it| query::user(view.store, it))

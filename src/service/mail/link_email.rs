@@ -112,6 +112,7 @@ impl LinkEmail {
             && account.is_some_and(|it| it.email_verified_at.is_some());
         Some((
             Recipient {
+                has_account: true,
                 user,
                 address: to,
                 is_verified,

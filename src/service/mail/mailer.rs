@@ -44,6 +44,7 @@ use super::{
     health::Health,
     outbox::retry_in_ms,
     plan::{Content, Delivery, Origin, Recipient},
+    throttle::Throttled,
 };
 use crate::{Context, Failure, Service, entropy::random};
 
@@ -93,6 +94,8 @@ struct Term {
     is_making_way: bool,
     /// The emails that this leader has put on the waiting list.
     waiting: BTreeMap<Thread, EmailId>,
+    /// How many of them each account has caused over a rate limit, since the list was last short.
+    throttled: BTreeMap<Option<UserId>, usize>,
     health: Health,
     retries: VecDeque<Retry>,
     next_retry_scan: Instant,
@@ -132,6 +135,7 @@ impl Term {
             streak: (None, 0),
             is_making_way: false,
             waiting: BTreeMap::new(),
+            throttled: BTreeMap::new(),
             health: Health::default(),
             retries: VecDeque::new(),
             next_retry_scan: now,
@@ -151,6 +155,19 @@ impl Term {
             && account == cause_of(&email.event)
             && emails >= BATCH_EMAILS
             && self.backlog.has_others_after(&email.event)
+    }
+
+    /// Whether an email that is over a rate limit gets a place on the waiting list, which has `room` of `limit` places left. An
+    /// account with more than a sixteenth floods, and must leave half of them to the emails of others. All rate limits
+    /// together must leave an eighth.
+    fn may_wait(&mut self, email: &Delivery, room: u16, limit: u16) -> bool {
+        if Thread::of(&email.event.kind).is_some_and(|it| self.waiting.contains_key(&it)) {
+            return true;
+        }
+        let count = self.throttled.entry(cause_of(&email.event)).or_default();
+        *count += 1;
+        let is_flood = *count > usize::from(limit / 16);
+        room > limit / if is_flood { 2 } else { 8 }
     }
 
     fn extend_streak(&mut self, email: &Delivery) {
@@ -252,6 +269,9 @@ impl Mailer {
         if waiting == 0 || term.waiting.len() > 2 * usize::from(limit) {
             term.waiting.clear();
         }
+        if waiting < limit / 32 {
+            term.throttled.clear();
+        }
         let batch = self
             .service
             .mail_batch(&mut term.backlog, term.looked, term.is_catching_up)
@@ -273,12 +293,13 @@ impl Mailer {
             let is_backlog = term.is_catching_up
                 && room > 0
                 && email.event.at.plus_ms(MAX_AGE_MS / 2).as_ms() < self.service.now_ms();
-            // A flood must leave room for the emails of others.
-            let has_spare_room = room > limit / 2;
+            // Where there is little room to wait, an email is sent rather than merged.
+            let throttled = self
+                .throttled(&email)
+                .filter(|it| !it.only_merges || room > limit / 8);
             // With each failure comes whether the email may be given up if the list is full.
-            let (attempt, may_give_up) = if let Some(wait_ms) = self.throttled_ms(&email) {
-                let replaces = thread.is_some_and(|it| term.waiting.contains_key(&it));
-                let trouble = if has_spare_room || replaces {
+            let (attempt, may_give_up) = if let Some(Throttled { wait_ms, .. }) = throttled {
+                let trouble = if term.may_wait(&email, room, limit) {
                     UNSENT
                 } else {
                     Trouble::Refused { code: NO_REPLY }
@@ -366,9 +387,9 @@ impl Mailer {
         self.service.settle_emails(&context(), settled).await
     }
 
-    fn throttled_ms(&self, email: &Delivery) -> Option<u64> {
+    fn throttled(&self, email: &Delivery) -> Option<Throttled> {
         let now_ms = self.service.now_ms();
-        self.service.mail_throttle.wait_ms(email, now_ms)
+        self.service.mail_throttle.check(email, now_ms)
     }
 
     /// While the cursor is stopped, tries the next later email whose recipient has not failed. Returns what `send_new` does.
@@ -383,7 +404,7 @@ impl Mailer {
         let other = batch.new.into_iter().find(|email| {
             !term.health.is_failing(email.to.address.as_str())
                 && term.has_connection_for(&email.to)
-                && self.throttled_ms(email).is_none()
+                && self.throttled(email).is_none()
         });
         let Some(email) = other else {
             term.looked_ahead = batch.to;
@@ -421,7 +442,7 @@ impl Mailer {
                 settled.push(self.attempt(id, Ok(()), failed.attempts));
                 continue;
             };
-            let is_limited = self.throttled_ms(&email).is_some();
+            let is_limited = self.throttled(&email).is_some();
             if is_limited || !term.has_connection_for(&email.to) {
                 continue;
             }
@@ -450,7 +471,7 @@ impl Mailer {
             .due_retries(|failed| !is_early || failed.attempts == 0)?;
         due.retain(|retry| {
             retry.email.as_ref().is_none_or(|email| {
-                term.has_connection_for(&email.to) && self.throttled_ms(email).is_none()
+                term.has_connection_for(&email.to) && self.throttled(email).is_none()
             })
         });
         if next_probe.is_some() {

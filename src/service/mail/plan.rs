@@ -45,6 +45,7 @@ pub(super) struct Recipient {
     /// Their account, or else that of the member who named the address.
     pub(super) user: UserId,
     pub(super) address: text::Email,
+    pub(super) has_account: bool,
     /// If not, the address may be a stranger's.
     pub(super) is_verified: bool,
 }
@@ -69,6 +70,7 @@ pub(super) fn plan(view: &ReadView<'_>, event: &Event) -> Option<Delivery> {
         let to = Recipient {
             user: user.id,
             address: user.email?,
+            has_account: true,
             is_verified: false,
         };
         (to, Content::Invitation)
@@ -99,6 +101,7 @@ impl Recipient {
         Self {
             user: notification.user,
             address: notification.address.clone(),
+            has_account: notification.has_account,
             is_verified: account.is_some_and(|it| it.email_verified_at.is_some()),
         }
     }

@@ -1,6 +1,6 @@
 //! The rate limits that protect a recipient. An email that is over one waits, and then tells the state at that time.
 
-use mesto_booking::mail::Thread;
+use mesto_booking::{instant::DAY_MS, mail::Thread};
 
 use super::plan::Delivery;
 use crate::{limits::Limits, rate_limiter::RateLimiter};
@@ -18,6 +18,16 @@ pub(crate) struct Throttle {
     between_unverified: RateLimiter,
     /// From one verified account to another.
     between_verified: RateLimiter,
+    /// From one account to a person without one, in a day.
+    to_outsider: RateLimiter,
+}
+
+/// Why an email must wait.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Throttled {
+    pub(super) wait_ms: u64,
+    /// Whether it only waits for further changes, and is over none of the limits against a flood.
+    pub(super) only_merges: bool,
 }
 
 impl Throttle {
@@ -30,15 +40,27 @@ impl Throttle {
             to_unverified: limiter(unverified),
             between_unverified: limiter(unverified - unverified / 3),
             between_verified: limiter(unverified.saturating_mul(2).max(60)),
+            to_outsider: RateLimiter::new(
+                unverified.saturating_mul(4).max(120),
+                DAY_MS,
+                entries_max,
+            ),
         }
     }
 
-    /// How long the email must wait.
-    pub(super) fn wait_ms(&self, email: &Delivery, now_ms: u64) -> Option<u64> {
-        self.counters(email)
-            .filter_map(|(limiter, key)| limiter.check(&key, now_ms).err())
-            .max()
-            .map(|seconds| seconds * 1_000)
+    pub(super) fn check(&self, email: &Delivery, now_ms: u64) -> Option<Throttled> {
+        let mut throttled = None;
+        for (limiter, key) in self.counters(email) {
+            if let Err(wait_s) = limiter.check(&key, now_ms) {
+                let it = throttled.get_or_insert(Throttled {
+                    wait_ms: 0,
+                    only_merges: true,
+                });
+                it.wait_ms = it.wait_ms.max(wait_s * 1_000);
+                it.only_merges &= std::ptr::eq(limiter, &raw const self.by_thread);
+            }
+        }
+        throttled
     }
 
     pub(super) fn count_sent(&self, email: &Delivery, now_ms: u64) {
@@ -58,7 +80,9 @@ impl Throttle {
             };
             (limiter, format!("{} {mailbox}", from.user))
         });
+        let daily = between.as_ref().filter(|_| !to.has_account);
+        let daily = daily.map(|(_, key)| (&self.to_outsider, key.clone()));
         let unverified = (!to.is_verified).then_some((&self.to_unverified, mailbox));
-        [thread, between, unverified].into_iter().flatten()
+        [thread, between, daily, unverified].into_iter().flatten()
     }
 }

@@ -161,7 +161,7 @@ impl Entry<'_> {
         }
     }
 
-    /// Tells the invited members of a new title. Outsiders never see it. It counts as one email towards the limit.
+    /// Tells the invited members of a new title. Outsiders never see it.
     pub(in crate::apply) fn email_title(&mut self, booking: &Booking) {
         if !format::has_meetings(self.stamp.format) || booking.interval.ends() <= self.now() {
             return;

@@ -127,11 +127,12 @@ async fn only_a_room_makes_a_calendar_busy() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_guest_is_told_of_changes_and_of_a_release_or_the_host_learns_that_they_were_not() {
+async fn in_format_8_a_guest_is_told_of_changes_or_the_host_learns_that_they_were_not() {
     let app = Fixture::with(Limits {
         emails_unverified: 100,
         ..Limits::default()
     });
+    app.replica.set_format(8);
     app.create_space().await;
     let check_in = json!({"opens_minutes_before": 15, "release_minutes_after": 10});
     set_space(

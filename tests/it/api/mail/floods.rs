@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 
 use super::{Leader, MockTransport, pass, settled};
 use crate::api::{
-    club::{Club, email, local},
-    fixture::{patch, post},
+    club::{Club, email, local, succeeded},
+    fixture::{Fixture, patch, post},
     meetings::path,
 };
 
@@ -29,11 +29,12 @@ fn sent_to(transport: &MockTransport, name: &str) -> Vec<Email> {
 async fn many_changes_make_few_emails_and_the_last_tells_the_last_state() {
     for (pause_ms, most) in [(10, 2), (2_000, 8)] {
         let club = Club::new(&["anna", "boris"]).await;
+        club.verify("anna").await;
         club.verify("boris").await;
         let transport = Arc::new(MockTransport::default());
         let leader = Leader::begin(&club.app, Arc::clone(&transport) as _);
         let booking = club
-            .meeting("anna", ("03-03", 9, 10), inviting(&["boris"]))
+            .meeting("anna", ("03-03", 9, 10), inviting(&["boris", "outsider"]))
             .await;
         let anna = club.token("anna").await;
         for hour in (0..40).map(|it| 10 + it % 2).chain([15]) {
@@ -42,12 +43,12 @@ async fn many_changes_make_few_emails_and_the_last_tells_the_last_state() {
             club.app.succeeds(moved.token(&anna)).await;
             club.app.clock.advance_ms(pause_ms);
             tokio::time::sleep(Duration::from_millis(pause_ms)).await;
-            assert!(super::outbox(&club.app).await["waiting"].as_u64() <= Some(4));
+            assert!(super::outbox(&club.app).await["waiting"].as_u64() <= Some(6));
         }
         pass(&club.app, 65).await;
         settled(&club.app, 0, 0).await;
         leader.end().await;
-        for name in ["anna", "boris"] {
+        for name in ["anna", "boris", "outsider"] {
             let emails = sent_to(&transport, name);
             assert!(emails.len() <= most, "{name} got {} emails", emails.len());
             let last = &emails.last().expect("an email").subject;
@@ -128,4 +129,29 @@ async fn an_unverified_managers_link_is_not_sent_in_a_members_name() {
             "{author}"
         );
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_flood_that_fills_its_share_of_the_waiting_list_costs_others_no_email() {
+    let app = Fixture::new();
+    // Its list is short.
+    app.replica.set_format(6);
+    app.create_space().await;
+    let desks = app.desks().await;
+    let transport = Arc::new(MockTransport::default());
+    let leader = Leader::begin(&app, Arc::clone(&transport) as _);
+    for (name, rounds) in [("anna", 100), ("vera", 20)] {
+        let token = app.member(&email(name)).await;
+        for _ in 0..rounds {
+            let booking = succeeded(app.book(&token, &desks[0], "10:00", "11:00").await);
+            app.succeeds(post(&path(&booking, "/cancel")).token(&token))
+                .await;
+        }
+        pass(&app, 5).await;
+    }
+    settled(&app, 128 + 10, 200 - 30 - 128).await;
+    app.clock.advance_ms(15 * 60_000);
+    pass(&app, 5).await;
+    leader.end().await;
+    assert_eq!(sent_to(&transport, "vera").len(), 40);
 }
