@@ -85,11 +85,15 @@ impl Entry<'_> {
         }
     }
 
-    /// A requester wrote all of a booking's text. A host's text stays until the guest's own timer.
+    /// A requester wrote all of a booking's text, and an upcoming one is cancelled as their own are. A host's text stays until the guest's own timer.
     fn erase_guest(&mut self, id: BookingId, mut info: BookingInfo) {
         let booking = self.stored_booking(id);
         if info.request_token.0.is_some() {
             self.erase_booking_info(&booking);
+            if booking.is_active() && booking.interval.starts() > self.now() {
+                self.cancel(booking);
+                return;
+            }
         } else if let Some(guest) = &mut info.guest {
             let name = ERASED_NAME.parse().expect("it is a name");
             (guest.person, guest.emailed) = (Guest { name, email: None }, false);

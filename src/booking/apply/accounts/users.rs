@@ -1,7 +1,6 @@
 //! Account changes: registration, passwords, roles, suspension and erasure.
 
 use crate::{
-    accounts::unproven::is_stranger,
     accounts::{
         account::{Credential, Privacy, ProfileChange, Role, User, UserStatus},
         identity::Identity,
@@ -265,10 +264,7 @@ impl Entry<'_> {
         if user.status == UserStatus::Erased {
             return;
         }
-        if format::erases_addresses_everywhere(self.stamp.format) || !is_stranger(self.store, &user)
-        {
-            self.take_over_invitations(&user);
-        }
+        self.take_over_invitations_to_erase(&user);
         self.begin_address_erasure(&user);
         if let Some(email) = user.email.take() {
             keys::USER_BY_EMAIL.delete(self.store, &email);
@@ -311,7 +307,7 @@ impl Entry<'_> {
         keys::USER.save(self.store, user);
         self.index_staff(user);
         if user.is_active() && user.email_verified_at.is_some() {
-            self.take_over_invitations(user);
+            self.take_over_invitations(user, 0);
         }
     }
 }

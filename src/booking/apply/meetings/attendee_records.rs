@@ -1,11 +1,15 @@
 //! Finding attendees by account or by address, and erasing them.
 
 use crate::{
-    accounts::account::{Role, User},
+    accounts::{
+        account::{Role, User},
+        unproven::{is_stranger, is_unproven},
+    },
     apply::{Entry, guests::over_at},
     bookings::booking::Booking,
+    command::Actor,
     format,
-    ids::{BookingId, UserId},
+    ids::{BookingId, UserId, index_of},
     instant::{DAY_MS, Instant},
     keys::{
         self,
@@ -50,8 +54,28 @@ impl Entry<'_> {
         }
     }
 
-    /// Gives an account the invitations that its address got as an outsider's.
-    pub(in crate::apply) fn take_over_invitations(&mut self, user: &User) {
+    /// Gives an account that is being erased the invitations of its address, so that they go with it. Somebody who registers an
+    /// address and deletes the account again removes none from before.
+    pub(in crate::apply) fn take_over_invitations_to_erase(&mut self, user: &User) {
+        if format::erases_addresses_everywhere(self.stamp.format) {
+            let is_unvouched =
+                self.actor == Actor::Member(user.id) && is_unproven(self.store, user);
+            self.take_over_invitations(
+                user,
+                if is_unvouched {
+                    index_of(user.id.number())
+                } else {
+                    0
+                },
+            );
+        } else if !is_stranger(self.store, user) {
+            self.take_over_invitations(user, 0);
+        }
+    }
+
+    /// Gives an account the invitations that its address got as an outsider's, to bookings that were made or changed after this log
+    /// index.
+    pub(in crate::apply) fn take_over_invitations(&mut self, user: &User, after_index: u64) {
         let Some(address) = user
             .email
             .as_ref()
@@ -62,8 +86,12 @@ impl Entry<'_> {
         let Some(listed) = keys::OUTSIDER.get(self.store, address) else {
             return;
         };
-        keys::OUTSIDER.delete(self.store, address);
-        for key in listed {
+        let is_taken = |key: &(BookingId, u16)| {
+            after_index == 0 || self.stored_booking(key.0).index > after_index
+        };
+        let (taken, left): (Vec<_>, Vec<_>) = listed.into_iter().partition(is_taken);
+        keys::OUTSIDER.put_unless_default(self.store, address, &left);
+        for key in taken {
             if let Some(mut attendee) = keys::ATTENDEE.get(self.store, key) {
                 attendee.user = Some(user.id);
                 keys::ATTENDEE.put(self.store, key, &attendee);

@@ -90,6 +90,25 @@ async fn an_erased_attendee_is_gone_and_a_stale_list_conflicts() {
 }
 
 #[tokio::test]
+async fn registering_an_address_and_deleting_the_account_removes_no_earlier_invitation() {
+    let club = Club::new(&["anna"]).await;
+    club.verify("anna").await;
+    club.change("settings", json!({"verify_email": true})).await;
+    let earlier = club
+        .meeting("anna", ("03-03", 9, 10), inviting("client"))
+        .await;
+    club.app.register(&email("client")).await;
+    let later = club
+        .meeting("anna", ("03-04", 9, 10), inviting("client"))
+        .await;
+    succeeded(club.call("client", delete("/api/v1/me")).await);
+    for (booking, left) in [(earlier, 1), (later, 0)] {
+        let shown = succeeded(club.call("anna", get(&path(&booking, ""))).await);
+        assert_eq!(shown["attendees"].as_array().map(Vec::len), Some(left));
+    }
+}
+
+#[tokio::test]
 async fn only_a_verified_address_is_erased_as_a_guests_a_requesters_and_a_visitors() {
     for is_verified in [true, false] {
         let club = Club::new(&["anna", "zyzzyva"]).await;
@@ -127,7 +146,8 @@ async fn only_a_verified_address_is_erased_as_a_guests_a_requesters_and_a_visito
             .succeeds(post("/api/v1/spaces/berlin/requests").json(&request))
             .await;
         let (_, token) = club.app.take_email().expect("a link");
-        club.app
+        let requested = club
+            .app
             .succeeds(post("/api/v1/requests/confirm").json(&json!({"token": token})))
             .await;
         person["expected_at"] = local("03-03", 9).into();
@@ -137,6 +157,11 @@ async fn only_a_verified_address_is_erased_as_a_guests_a_requesters_and_a_visito
         );
 
         club.erase("zyzzyva").await;
+        let requested = club
+            .app
+            .succeeds(get(&path(&requested, "")).token(&club.app.admin(&email("root")).await))
+            .await;
+        assert_eq!(requested["status"] == "cancelled", is_verified);
         // Stored replies go within two days.
         club.go_to("03-05", 9).await;
         club.fire_all_timers().await;
