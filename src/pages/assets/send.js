@@ -62,6 +62,25 @@ function putBack(typed) {
   return again.closest("form").querySelector(":scope > .field input");
 }
 
+/**
+ * The pages that a question has replaced, with all that was typed into them.
+ * @type {{title: string, main: Element}[]}
+ */
+const replaced = [];
+
+/**
+ * Leads from a question back to its form.
+ * @param {MouseEvent} event
+ */
+function goBack(event) {
+  const before = event.target.closest?.("a[data-back]") && replaced.pop();
+  if (!before) return;
+  event.preventDefault();
+  document.title = before.title;
+  document.querySelector("#main").replaceWith(before.main);
+  before.main.querySelector("form button.main")?.focus();
+}
+
 /** Shows a page that is the answer to a form and has no address of its own, such as a conflict. */
 async function show(response, typed) {
   const page = new DOMParser().parseFromString(await response.text(), "text/html");
@@ -70,6 +89,7 @@ async function show(response, typed) {
   // Whoever has signed in anew since has to send it from a new page, but may want to see what they have typed.
   const refused = page.querySelector('[data-code="form_refused"] .lead');
   if (refused) return say(refused.textContent, 0);
+  if (page.querySelector("a[data-back]")) replaced.push({ title: document.title, main: document.querySelector("#main") });
   document.title = page.title;
   for (const part of ["#main", ".foot"]) document.querySelector(part).replaceWith(document.adoptNode(page.querySelector(part)));
   const heading = document.querySelector("#main h1");
@@ -132,5 +152,6 @@ export function takeOver() {
     event.preventDefault();
     if (!form.dataset.sending || (form.dataset.sending === "refresh" && !isRefresh(event.submitter))) send(form, event.submitter);
   });
+  document.addEventListener("click", goBack);
   sendAgain();
 }

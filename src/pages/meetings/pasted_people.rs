@@ -2,6 +2,11 @@
 
 use mesto_api::meetings::wire::attendee::AttendeeRequest;
 
+const ADDRESS_HEADERS: &str =
+    "email|e-mail|mail|email address|e-mail address|e-mail-adresse|correo|courriel|почта";
+const LABELS: &str = "to|cc|bcc|from|an|von|para|de|à|кому|копия";
+const CONJUNCTIONS: &str = "and|&|und|y|et|и";
+
 /// An address, with the text between it and the one before.
 struct Found<'a> {
     before: &'a str,
@@ -14,31 +19,101 @@ struct Found<'a> {
 /// commas or spaces. A comma can be part of a name, as in `Lee, Ann <ann@example.com>`.
 pub(super) fn requests(typed: &str) -> Vec<AttendeeRequest> {
     let mut people = Vec::new();
-    for entry in typed.split(['\n', '\r', ';']) {
-        let (found, rest) = addresses(entry);
-        // Only the end of a list shows whether its names follow their addresses.
-        let names_follow = !rest.trim_start().starts_with(',') && name(rest).is_some();
-        let mut before = found.first().map_or(rest, |it| it.before);
-        for (number, own) in found.iter().enumerate() {
-            let next = found.get(number + 1);
-            let mut after = next.map_or(rest, |it| it.before);
-            let mut own_name = name(before);
-            if own_name.is_none() {
-                let (head, tail) = split_following_name(after, next, names_follow);
-                (own_name, after) = (name(head), tail);
-            }
-            people.push(AttendeeRequest {
-                email: Some(own.address.to_owned()),
-                name: own_name,
-            });
-            before = after;
+    for line in typed.split(['\n', '\r']) {
+        match row(line) {
+            Some(cells) => people.extend(person_in(&cells)),
+            None => people.extend(without_label(line).split(';').flat_map(people_in)),
         }
-        people.extend(name(before).map(|name| AttendeeRequest {
-            email: None,
-            name: Some(name),
-        }));
     }
     people
+}
+
+/// The cells of a spreadsheet's row about one person, or of its header. Email programs put a space after a semicolon.
+fn row(line: &str) -> Option<Vec<&str>> {
+    let is_row =
+        line.contains('\t') || line.trim_end_matches(';').contains(';') && !line.contains("; ");
+    let cells = Vec::from_iter(
+        line.split(['\t', ';'])
+            .map(str::trim)
+            .filter(|it| !it.is_empty()),
+    );
+    let addresses = line.matches('@').count();
+    let is_header = addresses == 0 && cells.iter().any(|it| is_one_of(ADDRESS_HEADERS, it));
+    (is_row && addresses == 1 && !line.contains('<') || is_header).then_some(cells)
+}
+
+/// The cells before the address are the name, or else the first two after it. The rest, such as a phone number, is about the same person.
+fn person_in(cells: &[&str]) -> Option<AttendeeRequest> {
+    let at = cells.iter().position(|it| it.contains('@'))?;
+    let mut person = people_in(cells[at])
+        .into_iter()
+        .find(|it| it.email.is_some())?;
+    let (before, after) = (&cells[..at], &cells[at + 1..]);
+    let is_word = |it: &&&str| it.contains(char::is_alphabetic);
+    let mut words = Vec::from_iter(
+        if before.is_empty() { after } else { before }
+            .iter()
+            .filter(is_word)
+            .copied(),
+    );
+    words.truncate(if words.first().is_some_and(|it| it.contains(' ')) {
+        1
+    } else {
+        2
+    });
+    person.name = person.name.or_else(|| name(&words.join(" ")));
+    Some(person)
+}
+
+/// A line without the name of the email's header that it was copied from.
+fn without_label(line: &str) -> &str {
+    let labelled = line
+        .split_once(':')
+        .filter(|(label, _)| is_one_of(LABELS, label));
+    labelled.map_or(line, |(_, rest)| rest)
+}
+
+fn is_one_of(words: &str, text: &str) -> bool {
+    let text = text.trim().to_lowercase();
+    words.split('|').any(|it| it == text)
+}
+
+fn people_in(entry: &str) -> Vec<AttendeeRequest> {
+    let mut people = Vec::new();
+    let (found, rest) = addresses(entry);
+    // Only the end of a list shows whether its names follow their addresses.
+    let names_follow = !rest.trim_start().starts_with(',') && name(rest).is_some();
+    let mut before = found.first().map_or(rest, |it| it.before);
+    for (number, own) in found.iter().enumerate() {
+        let next = found.get(number + 1);
+        let mut after = next.map_or(rest, |it| it.before);
+        // Several whole names before a comma are people without an address.
+        let names = Vec::from_iter(before.split(',').filter_map(name));
+        if names.len() > 1 && names.iter().all(|it| it.contains(' ')) && !before.contains('"') {
+            let (others, last) = before.rsplit_once(',').unwrap_or_default();
+            people.extend(others.split(',').filter_map(without_address));
+            before = last;
+        }
+        let mut own_name = name(before);
+        if own_name.is_none() {
+            let (head, tail) = split_following_name(after, next, names_follow);
+            (own_name, after) = (name(head), tail);
+        }
+        people.push(AttendeeRequest {
+            email: Some(own.address.to_owned()),
+            name: own_name,
+        });
+        before = after;
+    }
+    people.extend(without_address(before));
+    people
+}
+
+fn without_address(text: &str) -> Option<AttendeeRequest> {
+    Some(AttendeeRequest {
+        email: None,
+        name: Some(name(text)?),
+    })
 }
 
 /// The addresses in an entry, and the text after the last. Programs repeat an address as its own name or link: that is one.
@@ -104,7 +179,13 @@ fn name(text: &str) -> Option<String> {
         .strip_prefix('\'')
         .and_then(|it| it.strip_suffix('\''))
         .unwrap_or(text);
-    let words = Vec::from_iter(text.split_whitespace());
+    let mut words = Vec::from_iter(text.split_whitespace());
+    if words
+        .first()
+        .is_some_and(|it| CONJUNCTIONS.split('|').any(|word| word == *it))
+    {
+        words.remove(0);
+    }
     (!words.is_empty()).then(|| words.join(" "))
 }
 
@@ -140,6 +221,14 @@ mod tests {
                 "Una|a@x.org Bo|b@x.org",
             ),
             ("Una (Acme) <o'roe@x.org>", "Una (Acme)|o'roe@x.org"),
+            (
+                "Name\tEmail\nAnn\ta@x.org\t+49 30 1234\tAcme",
+                "Ann|a@x.org",
+            ),
+            ("Ann;a@x.org\nBob;b@x.org", "Ann|a@x.org Bob|b@x.org"),
+            ("Ann Lee; a@x.org", "Ann Lee| |a@x.org"),
+            ("Ann Lee, Bob Ray, c@x.org", "Ann Lee| Bob Ray| |c@x.org"),
+            ("To: Ann <a@x.org> and b@x.org", "Ann|a@x.org |b@x.org"),
             ("Una @ Acme <a@x.org>", "Una @ Acme|a@x.org"),
         ] {
             let read = requests(typed).into_iter().map(|it| {

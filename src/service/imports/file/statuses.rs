@@ -6,8 +6,8 @@ use super::{
     vocabulary::{has, key},
 };
 
-const YES: &str = "yes y true 1 10 x on да истина ja j wahr si verdadero oui vrai";
-const NO: &str = "no n false 0 00 off null none na nan nat 00000000 00000000000000 нет ложь nein falsch falso non faux";
+const YES: &str = "yes y true 1 10 x on да истина ja j ein wahr si verdadero oui vrai";
+const NO: &str = "no n false 0 00 off null none na nan nat 00000000 00000000000000 нет ложь nein aus falsch falso non faux";
 const ACTIVE: &str =
     "active enabled активно активна активен активный действующий aktiv activo activa actif";
 const INACTIVE: &str = "inactive deactivated suspended deleted archived неактивен неактивно заблокирован удалено inaktiv deaktiviert \
