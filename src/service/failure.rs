@@ -162,6 +162,12 @@ impl Failure {
         }
     }
 
+    /// Whether a form is to be sent again after its user has been asked something.
+    #[must_use]
+    pub fn is_question(&self) -> bool {
+        matches!(self, Self::Questions(_) | Self::Overage(_))
+    }
+
     /// Whether this node alone said no, before anything was proposed: by the request, or by the state that it has.
     pub(super) fn is_local(&self) -> bool {
         matches!(

@@ -111,10 +111,10 @@ pub(crate) async fn cancel(
     request: JsonOrNothing<SeriesCancelRequest>,
 ) -> Result<JsonResponse<SeriesBody>, Problem> {
     let JsonOrNothing(request) = request;
-    let (id, range) = (id_in_path(&id, "series")?, request.value.parse()?);
+    let (id, (from, until)) = (id_in_path(&id, "series")?, request.value.parse()?);
     let result = app
         .service
-        .cancel_series(&caller, &request.write, id, range)
+        .cancel_series(&caller, &request.write, id, from, until)
         .await?;
     Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }

@@ -59,10 +59,10 @@ pub(crate) async fn decline(
     if_match: IfMatch,
     OptionalBody(request): OptionalBody<CancelRequest>,
 ) -> Result<JsonResponse<BookingBody>, Problem> {
-    let booking = (id_in_path(&id, "booking")?, if_match.version()?);
+    let (id, version) = (id_in_path(&id, "booking")?, if_match.version()?);
     Ok(shown(
         app.service
-            .decline(&staff, &request.write, booking, request.value.parse()?)
+            .decline(&staff, &request.write, id, version, request.value.parse()?)
             .await?,
     ))
 }

@@ -23,7 +23,7 @@ use crate::{
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
     keys,
-    meetings::question::{Answer, check_answers},
+    meetings::question::{Answer, check_answers, check_shared_answers},
     reply::{Invalid, Kind, Outcome, Refusal},
 };
 
@@ -64,7 +64,7 @@ impl Entry<'_> {
             is_discreet: false,
         });
         let parts: Vec<Part<'_>> = parts.collect();
-        check_answers(answers.as_deref())?;
+        check_shared_answers(answers.as_deref())?;
         let id = GroupId::assigned(self.stamp.index, self.next_ordinal);
         let draft = Draft {
             group: Some(id),

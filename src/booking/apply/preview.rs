@@ -61,13 +61,7 @@ impl Entry<'_> {
                 let hall = self.hall_of(&wait.wanted).ok();
                 let desk = hall.and_then(|hall| self.desks_of(&hall, &wait.wanted).pop());
                 let uses = desk.and_then(|desk| {
-                    let question = Question {
-                        actor: self.actor,
-                        for_user: Some(wait.user),
-                        desk: desk.id,
-                        moving: None,
-                        for_guest: false,
-                    };
+                    let question = Question::new(self.actor, Some(wait.user), desk.id);
                     dry_run::uses(self.view(), &question, &[*wait.placements.of(desk.zone)]).ok()
                 });
                 return Preview {

@@ -25,7 +25,7 @@ use crate::{
         timer::{Timer, TimerKind},
     },
     ledger::{EndOfWait, EventKind},
-    meetings::question::{Answer, check_answers},
+    meetings::question::{Answer, check_shared_answers},
     reply::{Invalid, Kind, Outcome, Refusal},
     spaces::layout::{Desk, Hall},
 };
@@ -39,7 +39,7 @@ impl Entry<'_> {
         hold: bool,
         answers: Option<Vec<Answer>>,
     ) -> Result<Outcome, Refusal> {
-        check_answers(answers.as_deref())?;
+        check_shared_answers(answers.as_deref())?;
         placements.check()?;
         placements.all().try_for_each(check_coherent)?;
         if !is_within_bounds(&wanted) {

@@ -48,6 +48,18 @@ pub struct Finding {
 }
 
 impl Question {
+    /// About a new booking of a user's own.
+    #[must_use]
+    pub fn new(actor: Actor, for_user: Option<UserId>, desk: DeskId) -> Self {
+        Self {
+            actor,
+            for_user,
+            desk,
+            moving: None,
+            for_guest: false,
+        }
+    }
+
     fn admission<'a>(&self, view: View<'a>, interval: Interval) -> Result<Admission<'a>, Refusal> {
         let Some(moving) = self.moving else {
             let seated = Seated::of(self.for_user, self.for_guest);

@@ -70,8 +70,8 @@ pub struct SeriesChange {
     pub moves: Vec<(BookingId, MoveTo)>,
     /// `Some(None)` removes the titles.
     pub title: Option<Option<Title>>,
-    /// All answers from now on.
-    pub answers: Added<9, Vec<Answer>>,
+    /// All answers from now on, of each booking in `moves`.
+    pub answers: Added<9, Vec<Vec<Answer>>>,
 }
 
 impl SeriesChange {

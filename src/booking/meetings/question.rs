@@ -51,13 +51,17 @@ impl QuestionKind {
 }
 
 impl Question {
-    /// Whether a stored answer is one to this question. Keys that the pages made were once numbered within each space and zone,
-    /// so those prove nothing without the label.
     #[must_use]
     pub fn is_answered_by(&self, answer: &Answer) -> bool {
+        self.is(&answer.key, &answer.label)
+    }
+
+    /// Whether a key and a label mean this question. Keys that the pages made were once numbered within each space and zone, so
+    /// those prove nothing without the label.
+    #[must_use]
+    pub fn is(&self, key: &QuestionKey, label: &Title) -> bool {
         let number = self.key.as_str().strip_prefix(GENERATED_KEY_PREFIX);
-        self.key == answer.key
-            && (number.is_none_or(|it| it.len() > 2) || self.label == answer.label)
+        self.key == *key && (number.is_none_or(|it| it.len() > 2) || self.label == *label)
     }
 }
 
@@ -106,6 +110,14 @@ pub(crate) fn check_questions(
 /// Refuses more answers than an honest proposer sends, which might not fit one value of the store.
 pub(crate) fn check_answers(answers: Option<&[Answer]>) -> Result<(), Refusal> {
     if answers.is_some_and(|it| it.len() > MAX_QUESTIONS) {
+        return Err(Refusal::BadCommand);
+    }
+    Ok(())
+}
+
+/// As [`check_answers`], for answers that several desks share.
+pub(crate) fn check_shared_answers(answers: Option<&[Answer]>) -> Result<(), Refusal> {
+    if answers.is_some_and(|it| codec::encode(&it).len() > keys::MAX_VALUE_BYTES) {
         return Err(Refusal::BadCommand);
     }
     Ok(())

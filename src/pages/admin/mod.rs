@@ -48,6 +48,9 @@ use crate::{
 
 /// The problem to show above a form, if its user can fix it. Any other failure becomes an error page.
 fn form_problem(failure: Failure, ctx: &PageContext, form: &Form) -> Result<Problem, PageError> {
+    if failure.is_question() {
+        return Err(PageError::of_form(failure, ctx, form));
+    }
     let again = failure.clone();
     let problem = Problem::from(failure);
     let status = problem.code().status().as_u16();

@@ -188,14 +188,15 @@ pub(crate) async fn confirm(
         .is_err_and(|it| it.code() == Code::QuotaExceeded);
     let fitting =
         what_fits(&ctx, day, desk, selection.time()).filter(|_| is_over_limit && moving.is_none());
-    let main = confirm_main(
-        &ctx,
-        day,
-        (hall, desk),
-        &selection,
-        (preview.as_deref(), moving.as_ref()),
-        (fitting, &Asked::at(&ctx, desk.id).await),
-    );
+    let shown = Confirmation {
+        hall,
+        desk,
+        asked: &Asked::at(&ctx, desk.id).await,
+        preview: preview.as_deref(),
+        moving: moving.as_ref(),
+        fitting,
+    };
+    let main = confirm_main(&ctx, day, &selection, shown);
     let membership = crate::memberships::summary(&ctx, Some(Month::of(date))).await?;
     let main = html! { (main) (membership) };
     let page = Page::new(
@@ -292,14 +293,32 @@ pub(crate) fn picture(
     html! { div.plan.picture { (draw(&drawing)) } }
 }
 
+/// What the page that confirms a booking or a move shows.
+struct Confirmation<'a> {
+    hall: &'a Hall,
+    desk: &'a Desk,
+    asked: &'a Asked,
+    /// The allowances that it would use, or why it would be refused.
+    preview: Result<&'a [Use], &'a Problem>,
+    moving: Option<&'a Booking>,
+    /// The link that books as much as the allowance has left.
+    fitting: Option<Markup>,
+}
+
 fn confirm_main(
     ctx: &PageContext,
     day: &Day,
-    (hall, desk): (&Hall, &Desk),
     selection: &Selection,
-    (preview, moving): (Result<&[Use], &Problem>, Option<&Booking>),
-    (fitting, asked): (Option<Markup>, &Asked),
+    shown: Confirmation<'_>,
 ) -> Markup {
+    let Confirmation {
+        hall,
+        desk,
+        asked,
+        preview,
+        moving,
+        fitting,
+    } = shown;
     let (locale, refusal_preview, uses) = (&ctx.locale, preview.err(), preview.unwrap_or_default());
     let question = match moving {
         None => locale.t_of("confirm-title", desk.kind(), &[]),

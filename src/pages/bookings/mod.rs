@@ -71,21 +71,18 @@ pub(super) async fn show(
     let is_cancelled = placed.shown.status == BookingStatus::Cancelled;
     // The URL may be revisited later, so show the note only if it is still true.
     let note = param("done").filter(|what| match what.as_str() {
-        "cancelled" => is_cancelled,
+        "cancelled" => is_cancelled && ctx.service().may_restore(&caller, booking),
         "booked" | "titled" | "details" | "moved" | "back" | "here" | "ended" => !is_cancelled,
         _ => false,
     });
-    let related_links = related_links(&ctx, &caller, placed).await;
-    let main = booking_main(
-        &ctx,
-        placed,
-        &day,
-        (note.as_deref(), param("waited").is_some()),
-        (
-            (&related_links, &Asked::at(&ctx, booking.desk).await),
-            ctx.service().whose(&caller, booking)?.as_ref(),
-        ),
-    );
+    let around = Around {
+        note,
+        waited: param("waited").is_some(),
+        related_links: related_links(&ctx, &caller, placed).await,
+        asked: Asked::at(&ctx, booking.desk).await,
+        holder: ctx.service().whose(&caller, booking)?,
+    };
+    let main = booking_main(&ctx, placed, &day, &around);
     let title = ctx.locale.t_of(
         "booking-title",
         placed.desk.kind(),
@@ -131,13 +128,29 @@ pub(super) fn whose(user: Option<&User>) -> Markup {
     html! { @if let Some(name) = name { (name) br; } span.fine { (email) } }
 }
 
+/// What a booking's page shows beside the booking.
+struct Around {
+    /// What has just been done.
+    note: Option<String>,
+    /// Whether that took so long that the page explains it.
+    waited: bool,
+    related_links: Markup,
+    asked: Asked,
+    holder: Option<User>,
+}
+
 fn booking_main(
     ctx: &PageContext,
     placed: &BookingWithPlace,
     day: &Day,
-    (note, waited): (Option<&str>, bool),
-    ((related_links, asked), holder): ((&Markup, &Asked), Option<&User>),
+    around: &Around,
 ) -> Markup {
+    let (note, waited, holder) = (
+        around.note.as_deref(),
+        around.waited,
+        around.holder.as_ref(),
+    );
+    let (related_links, asked) = (&around.related_links, &around.asked);
     let locale = &ctx.locale;
     let is_anothers = is_anothers(ctx, placed);
     // Staff who manage another user's booking are not addressed as its owner.

@@ -238,10 +238,13 @@ pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
         until: form.optional("until"),
     };
     let cancelled = async {
-        let range = request.parse()?;
-        write(|| ctx.service().cancel_series(&caller, &keyed, id, range))
-            .await
-            .0
+        let (from, until) = request.parse()?;
+        write(|| {
+            ctx.service()
+                .cancel_series(&caller, &keyed, id, from, until)
+        })
+        .await
+        .0
     };
     let holiday = form
         .text("from")
@@ -271,6 +274,9 @@ async fn after(
 ) -> PageResult {
     let failure = match result {
         Ok(note) => return Ok(redirect(&format!("/series/{id}?done={note}"), Vec::new())),
+        Err(failure) if failure.is_question() => {
+            return Err(PageError::of_form(failure, ctx, form));
+        }
         Err(failure) => failure,
     };
     let problem = Problem::from(failure.clone());

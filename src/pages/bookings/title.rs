@@ -133,13 +133,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
             return refused(&ctx, &problem, &again);
         }
     };
-    let stays = Move {
-        booking: id,
-        desk: None,
-        starts_at: None,
-        ends_at: None,
-        expected_version: None,
-    };
+    let stays = Move::none(id, None);
     let edit = DetailsEdit {
         title: Some(title),
         ..DetailsEdit::default()

@@ -80,7 +80,7 @@ impl Asked {
         problem: Option<&Problem>,
     ) -> Markup {
         let given = sent.map(|form| self.answers(form)).unwrap_or_default();
-        questions::inputs(ctx, (&self.questions, !self.is_staff), &given, problem)
+        questions::inputs(ctx, &self.questions, !self.is_staff, &given, problem)
     }
 
     /// Those, and the attendees of a room.
@@ -107,7 +107,7 @@ impl Asked {
             question.is_required && !details.answers.iter().any(|it| question.is_answered_by(it))
         });
         let inputs = html! {
-            (questions::inputs(ctx, (&self.questions, !self.is_staff), &as_given(&self.questions, &details.answers), None))
+            (questions::inputs(ctx, &self.questions, !self.is_staff, &as_given(&self.questions, &details.answers), None))
             @if self.is_room { (attendees::input(ctx, &attendees::text(&details.attendees), None)) }
         };
         html! { @if self.is_room || !self.questions.is_empty() {
@@ -164,13 +164,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, sent: Form)
                 .then(|| attendees::of_form(&sent))
                 .transpose()?,
         };
-        let stays = Move {
-            booking: id,
-            desk: None,
-            starts_at: None,
-            ends_at: None,
-            expected_version: version,
-        };
+        let stays = Move::none(id, version);
         write(|| service.change_booking(&caller, &keyed, sent.channel(), stays, &edit))
             .await
             .0

@@ -162,7 +162,7 @@ fn request_form(
             @if problem.is_some_and(|it| it.errors().iter().any(|error| error.pointer == "/ends_at")) { p.wrong { (locale.t("request-end-first")) } }
             (input("name", "text"))
             (input("email", "email"))
-            (questions::inputs(ctx, (&room.questions, true), &given, problem))
+            (questions::inputs(ctx, &room.questions, true, &given, problem))
             button.main { (locale.t("request-send")) }
         }
     }

@@ -40,10 +40,10 @@ pub(crate) fn page(ctx: &PageContext, form: &Form, open: &OpenQuestions) -> Resp
                 input type="hidden" name="form" value=(ctx.csrf_token());
                 @for (name, value) in kept { input type="hidden" name=(name) value=(value); }
                 input type="hidden" name=(ANSWERED) value="yes";
-                (inputs(ctx, (&open.questions, true), &open.given, wrong))
+                (inputs(ctx, &open.questions, true, &open.given, wrong))
                 div.actions {
                     button.main { (ctx.locale.t("go-on")) }
-                    a.button href=(ctx.back()) { (ctx.locale.t("back")) }
+                    a.button data-back href=(ctx.back()) { (ctx.locale.t("back")) }
                 }
             }
         }
@@ -105,7 +105,8 @@ fn number(locale: &Locale, json: &str) -> String {
 /// With `is_strict`, the browser asks for the required answers.
 pub(crate) fn inputs(
     ctx: &PageContext,
-    (questions, is_strict): (&[Question], bool),
+    questions: &[Question],
+    is_strict: bool,
     given: &GivenAnswers,
     problem: Option<&Problem>,
 ) -> Markup {

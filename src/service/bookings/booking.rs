@@ -68,6 +68,20 @@ pub struct Move {
     pub expected_version: Option<u32>,
 }
 
+impl Move {
+    /// The change that leaves a booking where it is.
+    #[must_use]
+    pub fn none(booking: BookingId, expected_version: Option<u32>) -> Self {
+        Self {
+            booking,
+            desk: None,
+            starts_at: None,
+            ends_at: None,
+            expected_version,
+        }
+    }
+}
+
 /// A change of a booking's details; `None` leaves one as it is.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct DetailsEdit {
@@ -89,13 +103,31 @@ pub struct Listing {
     pub limit: usize,
 }
 
-/// A requested booking, and the user it would belong to.
+/// A requested booking, as far as a refusal's alternatives depend on it.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Requested {
     pub(super) user: UserId,
     pub(super) question: Question,
-    /// How many attendees another room must hold.
     pub(super) attendees: usize,
+}
+
+impl Requested {
+    /// A new booking. `user` defaults to the caller.
+    pub(super) fn new(
+        caller: &Caller,
+        user: Option<UserId>,
+        desk: DeskId,
+        for_guest: bool,
+    ) -> Self {
+        Self {
+            user: user.unwrap_or(caller.user),
+            question: Question {
+                for_guest,
+                ..Question::new(caller.actor(), user, desk)
+            },
+            attendees: 0,
+        }
+    }
 }
 
 impl Service {
@@ -146,17 +178,8 @@ impl Service {
             };
             Ok((command, placement.interval))
         };
-        let requested = Requested {
-            user: wanted.user.unwrap_or(caller.user),
-            attendees: info.attendees.0.as_ref().map_or(0, Vec::len),
-            question: Question {
-                actor: caller.actor(),
-                for_user: wanted.user,
-                desk: wanted.desk,
-                moving: None,
-                for_guest: info.guest.is_some(),
-            },
-        };
+        let mut requested = Requested::new(caller, wanted.user, wanted.desk, info.guest.is_some());
+        requested.attendees = info.attendees.0.as_ref().map_or(0, Vec::len);
         self.placed(caller, write, channel, requested, prepare)
             .await
     }
@@ -196,17 +219,10 @@ impl Service {
             Ok(booking) => booking,
             Err(failure) => return self.first_booking(caller, write, failure).await,
         };
-        let requested = Requested {
-            user: booking.user,
-            attendees: edit.attendees.as_ref().map_or(0, Vec::len),
-            question: Question {
-                actor: caller.actor(),
-                for_user: None,
-                desk: wanted.desk.unwrap_or(booking.desk),
-                moving: Some(booking.id),
-                for_guest: booking.is_guest(),
-            },
-        };
+        let desk = wanted.desk.unwrap_or(booking.desk);
+        let mut requested = Requested::new(caller, Some(booking.user), desk, booking.is_guest());
+        requested.question.moving = Some(booking.id);
+        requested.attendees = edit.attendees.as_ref().map_or(0, Vec::len);
         let prepare = |view: &ReadView<'_>| {
             let (placement, version) = place_moved(view, &wanted)?;
             let to = MoveTo {
@@ -265,8 +281,7 @@ impl Service {
                 reason,
             },
         };
-        let proposed = self.propose(caller.actor(), write, command).await?;
-        self.show(caller.actor(), proposed).await
+        self.propose_and_show(caller.actor(), write, command).await
     }
 
     /// A booking of the caller's, any of its space for a front desk, or any for an administrator.
@@ -361,7 +376,7 @@ impl Service {
         let indexed = self.read_local(|view| {
             let own = match &refused.refusal {
                 Refusal::SlotTaken { taken } if !requested.question.for_guest => {
-                    own_conflict(view, (requested.user, requested.question.desk), *taken)
+                    own_conflict(view, requested.user, requested.question.desk, *taken)
                 }
                 _ => None,
             };
@@ -422,7 +437,8 @@ fn comes_with_alternatives(refusal: &Refusal) -> bool {
 /// The user's own booking that occupies this desk for this interval.
 pub(crate) fn own_conflict(
     view: &ReadView<'_>,
-    (user, desk): (UserId, DeskId),
+    user: UserId,
+    desk: DeskId,
     taken: Interval,
 ) -> Option<BookingId> {
     let stays = query::stays(view.store, user, taken);
@@ -535,12 +551,7 @@ fn place_moved(view: &ReadView<'_>, wanted: &Move) -> Result<(Placement, u32), F
     let now = query::booking(view.store, wanted.booking).ok_or(Failure::NotFound("booking"))?;
     let desk = wanted.desk.unwrap_or(now.desk);
     let placement = place_on(view, desk, |schedule| {
-        moved_span(
-            view,
-            &now,
-            (desk, schedule),
-            (wanted.starts_at, wanted.ends_at),
-        )
+        moved_span(view, &now, schedule, wanted)
     })?;
     Ok((for_move(view, &now, desk, placement)?, now.version))
 }

@@ -45,9 +45,7 @@ impl Service {
         booking: BookingId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = Command::CheckIn { booking };
-        let actor = caller.actor();
-        let proposed = self.propose(actor, write, command).await?;
-        self.show(caller.actor(), proposed).await
+        self.propose_and_show(caller.actor(), write, command).await
     }
 
     /// Records an arrival, regardless of the check-in rules.
@@ -63,8 +61,7 @@ impl Service {
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let since = Since;
         let command = Command::RecordArrival { since, booking };
-        let proposed = self.propose(caller.actor(), write, command).await?;
-        self.show(caller.actor(), proposed).await
+        self.propose_and_show(caller.actor(), write, command).await
     }
 
     /// Checks the caller in to whichever booking of theirs is at a desk now. A caller who has none, and may book the running slot,
@@ -112,19 +109,13 @@ impl Service {
                     };
                 Ok((command(answers), placement.interval))
             };
-            let requested = Requested {
-                user: caller.user,
-                attendees: 0,
-                question: walk_in(caller, desk),
-            };
+            let requested = Requested::new(caller, None, desk, false);
             return self
                 .placed(caller, write, channel, requested, prepare)
                 .await;
         }
         let command = Command::CheckInAtDesk { desk, code };
-        let actor = caller.actor();
-        let proposed = self.propose(actor, write, command).await?;
-        self.show(caller.actor(), proposed).await
+        self.propose_and_show(caller.actor(), write, command).await
     }
 
     /// The times of today until which the caller could book a desk from its running slot on, by this node's state.
@@ -136,7 +127,10 @@ impl Service {
     ) -> Result<Vec<Instant>, Failure> {
         let ends = self.read(Some(caller), Consistency::LOCAL, |view| {
             let first = place_walk_in(view, caller, desk, None).ok()??;
-            let (question, space) = (walk_in(caller, desk), space_at(view, desk).ok()?);
+            let (question, space) = (
+                Question::new(caller.actor(), None, desk),
+                space_at(view, desk).ok()?,
+            );
             let filter = DeskFilter::for_question(view.judged(), &question, first.interval);
             let (mut filter, known) = (filter.ok()?, query::desk(view.store, desk)?);
             let slots = Schedule::of(&space).ok()?.slots(first.local.date);
@@ -198,14 +192,4 @@ fn place_walk_in(
         ));
     }
     place_on(view, desk, span).map(Some)
-}
-
-fn walk_in(caller: &Caller, desk: DeskId) -> Question {
-    Question {
-        actor: caller.actor(),
-        for_user: None,
-        desk,
-        moving: None,
-        for_guest: false,
-    }
 }

@@ -17,7 +17,7 @@ use mesto_booking::{
 };
 
 use super::{
-    booking::forbidden_first,
+    booking::{Move, forbidden_first},
     placement::{for_move, in_list, interval, place_in},
     running::moved_span,
 };
@@ -97,12 +97,11 @@ fn judge(
     let mut passed = Vec::new();
     for (number, (starts_at, ends_at)) in wanted.spans.iter().enumerate() {
         let (starts_at, ends_at) = match &booking {
-            Some(booking) => moved_span(
-                view,
-                booking,
-                (desk, &schedule),
-                (Some(*starts_at), *ends_at),
-            ),
+            Some(booking) => {
+                let mut to = Move::none(booking.id, None);
+                (to.desk, to.starts_at, to.ends_at) = (Some(desk), Some(*starts_at), *ends_at);
+                moved_span(view, booking, &schedule, &to)
+            }
             None => (
                 *starts_at,
                 ends_at.unwrap_or_else(|| schedule.slot_end(*starts_at)),

@@ -48,7 +48,8 @@ impl Service {
         write: &Write,
         channel: Channel,
         build: impl Fn(&ReadView<'_>, bool) -> Result<PreparedCommand, Failure>,
-        (name, blank): (&'static str, &[RequestedPart]),
+        name: &'static str,
+        blank: &[RequestedPart],
     ) -> Result<Proposed, Failure> {
         let prepare = || async {
             let prepared = match self.read_local(|view| build(view, false))?.value {
@@ -122,7 +123,7 @@ impl Service {
                 own: match refusal {
                     Refusal::SlotTaken { taken } if !is_anothers => {
                         let user = for_user.unwrap_or(caller.user);
-                        let own = self.read_local(|view| own_conflict(view, (user, desk), *taken));
+                        let own = self.read_local(|view| own_conflict(view, user, desk, *taken));
                         own.ok().and_then(|indexed| indexed.value)
                     }
                     _ => None,

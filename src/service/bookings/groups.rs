@@ -22,7 +22,7 @@ use super::{
 use crate::{
     Caller, Consistency, Failure, Indexed, Proposed, ReadView, Service, Write,
     failure::unexpected,
-    meetings::questions::{Asking, GivenAnswers, questions_of},
+    meetings::questions::{Asking, GivenAnswers},
     write::outcome,
 };
 
@@ -71,9 +71,8 @@ impl Service {
         let blank: Vec<RequestedPart> = wanted.seats.iter().map(seat_wanted).collect();
         let build =
             |view: &ReadView<'_>, newest| prepare_group(view, caller, channel, wanted, newest);
-        let parts = ("seat", blank.as_slice());
         let proposed = self
-            .propose_parts(caller, write, channel, build, parts)
+            .propose_parts(caller, write, channel, build, "seat", &blank)
             .await;
         let proposed = proposed.map_err(|failure| forbidden_first(failure, caller, caller.user))?;
         self.show_group(caller, proposed).await
@@ -233,7 +232,7 @@ fn prepare_group(
             .filter_map(|it| query::desk(view.store, it.desk)),
     );
     let asking = Asking::of(channel, caller, None, space.id).only_on_pages(view.format);
-    let answers = asking.stored(&questions_of(view, &desks), &wanted.answers)?;
+    let answers = asking.shared(view, &desks, &wanted.answers)?;
     let command = Command::CreateGroup { seats, answers };
     let wanted = parts;
     Ok(PreparedCommand { command, wanted })

@@ -4,11 +4,15 @@ use mesto_booking::{
     Command, Instant, Interval,
     bookings::booking::Booking,
     format::{self, Since},
-    ids::{BookingId, DeskId},
+    ids::BookingId,
     instant::MINUTE_MS,
 };
 
-use super::{booking::own, placement::space_at, shown::ShownBooking};
+use super::{
+    booking::{Move, own},
+    placement::space_at,
+    shown::ShownBooking,
+};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Write, spaces::schedule::Schedule,
 };
@@ -86,20 +90,21 @@ fn early_end(schedule: &Schedule<'_>, now: Instant) -> Instant {
     slot.map_or(minute_ends, Interval::ends)
 }
 
-/// The start and end of a booking that moves to `desk`, whose schedule this is.
-///
-/// Returns the start and end of a moved booking. Omitted values stay, and a new start without an end keeps the length. A
+/// The start and end of a moved booking, by its new desk's schedule. Omitted values stay, and a new start without an end keeps the length. A
 /// running booking keeps its end instead, and starts at another desk with the running slot.
 pub(super) fn moved_span(
     view: &ReadView<'_>,
     booking: &Booking,
-    (desk, schedule): (DeskId, &Schedule<'_>),
-    (starts_at, ends_at): (Option<Instant>, Option<Instant>),
+    schedule: &Schedule<'_>,
+    to: &Move,
 ) -> (Instant, Instant) {
+    let Move {
+        starts_at, ends_at, ..
+    } = *to;
     let old = booking.interval;
     let starts = starts_at.unwrap_or(old.starts());
     if can_change(view, booking) && starts <= view.now {
-        let changes_desk = desk != booking.desk && starts == old.starts();
+        let changes_desk = to.desk.is_some_and(|it| it != booking.desk) && starts == old.starts();
         let slot = schedule.slot_at(view.now).filter(|_| changes_desk);
         let starts = slot.map_or(starts, Interval::starts);
         return (starts, ends_at.unwrap_or(old.ends()));

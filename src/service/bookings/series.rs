@@ -84,9 +84,8 @@ impl Service {
         };
         let blank = vec![one; MAX_OCCURRENCES];
         let build = |view: &ReadView<'_>, _| prepare_series(view, caller, channel, wanted);
-        let parts = ("occurrence", blank.as_slice());
         let proposed = self
-            .propose_parts(caller, write, channel, build, parts)
+            .propose_parts(caller, write, channel, build, "occurrence", &blank)
             .await;
         let user = wanted.user.unwrap_or(caller.user);
         let proposed = proposed.map_err(|failure| forbidden_first(failure, caller, user))?;

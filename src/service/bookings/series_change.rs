@@ -10,7 +10,8 @@ use mesto_booking::{
     format::{Added, Since},
     ids::{DeskId, SeriesId},
     instant::DAY_MS,
-    query,
+    meetings::question::Answer,
+    query::{self, BookingDetails},
     spaces::calendar::LocalDate,
     text::{TimeZoneName, Title},
 };
@@ -23,7 +24,7 @@ use super::{
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
-    meetings::questions::{Asking, GivenAnswers, questions_of, resolve},
+    meetings::questions::{Asking, GivenAnswers, new_questions, resolve},
     spaces::{
         local_time::LocalTime,
         schedule::{Schedule, at_clock},
@@ -110,7 +111,8 @@ impl Service {
         caller: &Caller,
         write: &Write,
         series: SeriesId,
-        (from, until): (Option<Bound>, Option<Bound>),
+        from: Option<Bound>,
+        until: Option<Bound>,
     ) -> Result<Indexed<ShownSeries>, Failure> {
         let read = self.read_own(caller, Consistency::Linearizable, |view| {
             let (.., zone) = own_series(view, series)?;
@@ -184,25 +186,15 @@ fn prepare(
             moving: Some(booking.id),
         });
     }
-    let desks = Vec::from_iter(
-        parts
-            .iter()
-            .filter_map(|it| query::desk(view.store, it.desk)),
-    );
-    let space = desks.first().map_or(series.space, |it| it.space);
-    let asking = Asking::of(channel, caller, Some(series.user), space);
-    if let (Some(desk), None) = (edit.desk, &edit.answers) {
-        for booking in &bookings {
-            let details = view.details(booking, caller.actor());
-            asking
-                .only_on_pages(view.format)
-                .check_move(view, &details, desk)?;
-        }
+    let (mut answers, mut has_changed) = (Vec::new(), false);
+    for booking in &bookings {
+        let old = view.details(booking, caller.actor());
+        let new = answers_of(view, caller, channel, &old, edit)?;
+        has_changed |= new != old.answers;
+        answers.push(new);
     }
-    let answers = edit.answers.as_ref();
-    let answers = answers.map(|given| resolve(&questions_of(view, &desks), given, asking));
     let change = SeriesChange {
-        answers: Added(answers.transpose()?),
+        answers: Added(has_changed.then_some(answers)),
         series: id,
         from,
         moves,
@@ -215,6 +207,35 @@ fn prepare(
         },
         parts,
     ))
+}
+
+/// A booking's answers after the change. A program replaces them. A form adds those that the new desk asks for, because each date
+/// may have answers of its own.
+fn answers_of(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    channel: Channel,
+    old: &BookingDetails,
+    edit: &SeriesEdit,
+) -> Result<Vec<Answer>, Failure> {
+    let desk = edit.desk.unwrap_or(old.booking.desk);
+    let space = space_at(view, desk)?;
+    let asking = Asking::of(channel, caller, Some(old.booking.user), space.id);
+    let questions = space.details.questions();
+    if let (Channel::Api, Some(given)) = (channel, &edit.answers) {
+        return resolve(questions, given, asking);
+    }
+    let (given, asking) = (
+        edit.answers.clone().unwrap_or_default(),
+        asking.only_on_pages(view.format),
+    );
+    let mut answers = resolve(&new_questions(view, old, desk)?, &given, asking)?;
+    let is_kept = |answer: &&Answer| {
+        answers.is_empty() || questions.iter().any(|it| it.is_answered_by(answer))
+    };
+    let kept = Vec::from_iter(old.answers.iter().filter(is_kept).cloned());
+    answers.splice(..0, kept);
+    Ok(answers)
 }
 
 fn destination(

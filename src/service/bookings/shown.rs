@@ -2,12 +2,14 @@
 //! each reader sees.
 
 use mesto_booking::{
-    Actor,
+    Actor, Command,
     bookings::booking::{Booking, BookingStatus},
     query::{self, BookingDetails, Reader},
 };
 
-use crate::{Failure, Indexed, Proposed, ReadView, Service, failure::unexpected, write::outcome};
+use crate::{
+    Failure, Indexed, Proposed, ReadView, Service, Write, failure::unexpected, write::outcome,
+};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ShownBooking {
@@ -32,6 +34,16 @@ impl ReadView<'_> {
 }
 
 impl Service {
+    pub(crate) async fn propose_and_show(
+        &self,
+        actor: Actor,
+        write: &Write,
+        command: Command,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        self.show(actor, self.propose(actor, write, command).await?)
+            .await
+    }
+
     /// The booking that `actor`'s command came to.
     pub(crate) async fn show(
         &self,

@@ -2,7 +2,7 @@
 
 use mesto_booking::{
     Command,
-    bookings::{booking::Booking, dry_run::Question, info::NewInfo},
+    bookings::{booking::Booking, info::NewInfo},
     format::{self, Since},
     ids::BookingId,
     ledger::{Event, EventKind},
@@ -30,11 +30,7 @@ impl Service {
             since: Since,
             booking,
         };
-        self.show(
-            caller.actor(),
-            self.propose(caller.actor(), write, command).await?,
-        )
-        .await
+        self.propose_and_show(caller.actor(), write, command).await
     }
 
     /// Cancels a booking, for staff. Unlike [`Self::cancel`], this works for a booking that has started, if it is only minutes old.
@@ -49,11 +45,7 @@ impl Service {
             since: Since,
             booking,
         };
-        self.show(
-            caller.actor(),
-            self.propose(caller.actor(), write, command).await?,
-        )
-        .await
+        self.propose_and_show(caller.actor(), write, command).await
     }
 
     /// The host of a walk-in whom staff seat: nobody, or the caller until the cluster's format allows that.
@@ -61,6 +53,13 @@ impl Service {
     pub fn no_host(&self) -> Option<mesto_booking::ids::UserId> {
         format::has_guests_without_hosts(self.replica.format())
             .then_some(mesto_booking::ids::UserId::NOBODY)
+    }
+
+    /// Whether a cancellation is the caller's to take back.
+    #[must_use]
+    pub fn may_restore(&self, caller: &Caller, booking: &Booking) -> bool {
+        let read = self.read_local(|view| check_may_restore(view, caller, booking));
+        read.is_ok_and(|it| it.value.is_ok())
     }
 
     /// Restores a cancelled booking, with its series, group, title and guest. Until the cluster's format has that, it makes a new
@@ -81,8 +80,9 @@ impl Service {
         if booking.is_guest() && cancelled.guest.is_none() {
             return Err(Failure::NotFound("guest"));
         }
-        self.read_local(|view| check_may_restore(view, caller, booking))?
-            .value?;
+        if !self.may_restore(caller, booking) {
+            return Err(Failure::Forbidden);
+        }
         let for_user = (booking.user != caller.user).then_some(booking.user);
         if !format::restores_bookings(self.replica.format()) {
             let wanted = NewBooking {
@@ -103,17 +103,8 @@ impl Service {
             };
             return self.book(caller, write, channel, wanted, &details).await;
         }
-        let requested = Requested {
-            user: booking.user,
-            attendees: cancelled.attendees.len(),
-            question: Question {
-                actor: caller.actor(),
-                for_user,
-                desk: booking.desk,
-                moving: None,
-                for_guest: booking.is_guest(),
-            },
-        };
+        let mut requested = Requested::new(caller, for_user, booking.desk, booking.is_guest());
+        requested.attendees = cancelled.attendees.len();
         let prepare = |view: &ReadView<'_>| {
             let stored = query::booking(view.store, booking.id);
             let stored = stored.ok_or(Failure::NotFound("booking"))?;

@@ -16,7 +16,7 @@ use super::{booking::forbidden_first, channel::Channel, placement::interval, sho
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
     limits::CATCH_UP_TRIES,
-    meetings::questions::{Asking, GivenAnswers, questions_of},
+    meetings::questions::{Asking, GivenAnswers},
     spaces::schedule::Schedule,
     text::stored_amenity,
     write::outcome,
@@ -167,9 +167,7 @@ impl Service {
         wait: WaitId,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = Command::ConfirmHold { wait };
-        let actor = caller.actor();
-        let proposed = self.propose(actor, write, command).await?;
-        self.show(caller.actor(), proposed).await
+        self.propose_and_show(caller.actor(), write, command).await
     }
 
     /// Returns the caller's waitlist entries, oldest first.
@@ -326,10 +324,14 @@ fn command(
         features: new.features.iter().map(spelling).collect(),
         kind: kind.stored(),
     };
-    let questions = questions_of(view, desks.iter().filter(|it| wanted.takes(it)));
+    let answers = asking.shared(
+        view,
+        desks.iter().filter(|it| wanted.takes(it)),
+        &new.answers,
+    )?;
     Ok(Command::JoinWaitlist {
         for_user: new.user,
-        answers: asking.stored(&questions, &new.answers)?,
+        answers,
         wanted,
         placements: place(view, space, hall, interval)?,
         hold: new.hold,

@@ -21,11 +21,8 @@ impl Service {
             booking,
             expected_version,
         };
-        self.show(
-            staff.actor(),
-            self.propose(staff.actor(), write, command.into()).await?,
-        )
-        .await
+        self.propose_and_show(staff.actor(), write, command.into())
+            .await
     }
 
     /// Declines a booking, which cancels it; declining it again changes nothing.
@@ -37,7 +34,8 @@ impl Service {
         &self,
         staff: &Staff,
         write: &Write,
-        (booking, expected_version): (BookingId, Option<u32>),
+        booking: BookingId,
+        expected_version: Option<u32>,
         reason: Option<Notice>,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = MeetingCommand::Decline {
@@ -45,10 +43,7 @@ impl Service {
             expected_version,
             reason,
         };
-        self.show(
-            staff.actor(),
-            self.propose(staff.actor(), write, command.into()).await?,
-        )
-        .await
+        self.propose_and_show(staff.actor(), write, command.into())
+            .await
     }
 }

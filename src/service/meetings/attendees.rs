@@ -72,11 +72,8 @@ impl Service {
         number: u16,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let command = MeetingCommand::CheckInAttendee { booking, number };
-        self.show(
-            staff.actor(),
-            self.propose(staff.actor(), write, command.into()).await?,
-        )
-        .await
+        self.propose_and_show(staff.actor(), write, command.into())
+            .await
     }
 }
 

@@ -91,48 +91,80 @@ impl Asking {
         ))
     }
 
-    /// Refuses a move without answers to a desk that requires one which the booking lacks, unless its old desk asked the same.
+    /// As [`Self::stored`], for the questions of all these desks.
+    pub(crate) fn shared<'a>(
+        self,
+        view: &ReadView<'_>,
+        desks: impl IntoIterator<Item = &'a Desk>,
+        given: &GivenAnswers,
+    ) -> Result<Added<9, Vec<Answer>>, Failure> {
+        let (mut zones, mut all, mut asked) = (BTreeSet::new(), Vec::<Question>::new(), Vec::new());
+        let desks = desks
+            .into_iter()
+            .filter(|it| zones.insert((it.space, it.zone)));
+        for question in desks.flat_map(|desk| query::questions_at(view.store, desk)) {
+            if all.iter().any(|it| it.is(&question.key, &question.label)) {
+                continue;
+            }
+            // Two zones can have the same numbered key for different questions. The second is asked as `question_1_2`.
+            let before = all.iter().filter(|it| it.key == question.key).count();
+            let own = format!("{}_{}", question.key, before + 1)
+                .parse()
+                .ok()
+                .filter(|_| before > 0);
+            asked.push(Question {
+                key: own.unwrap_or_else(|| question.key.clone()),
+                ..question.clone()
+            });
+            all.push(question);
+        }
+        let mut answers = self.stored(&asked, given)?;
+        for answer in answers.0.iter_mut().flatten() {
+            if let Some(at) = asked.iter().position(|it| it.key == answer.key) {
+                answer.key = all[at].key.clone();
+            }
+        }
+        Ok(answers)
+    }
+
+    /// Refuses a move without answers to a desk that has a required one among the [`new_questions`].
     pub(crate) fn check_move(
         self,
         view: &ReadView<'_>,
         booking: &BookingDetails,
         desk: DeskId,
     ) -> Result<(), Failure> {
-        let (from, to) = (space_at(view, booking.booking.desk)?, space_at(view, desk)?);
-        let (asked, answers) = (to.details.questions(), &booking.answers);
-        let mut new = asked.to_vec();
-        new.retain(|it| {
-            !from.details.questions().contains(it)
-                && !answers.iter().any(|answer| it.is_answered_by(answer))
-        });
-        match resolve(&new, &GivenAnswers::new(), self) {
-            Err(Failure::Questions(open)) => Err(Failure::Questions(Box::new(OpenQuestions {
-                questions: asked.to_vec(),
-                given: as_given(asked, answers),
-                ..*open
-            }))),
+        match resolve(
+            &new_questions(view, booking, desk)?,
+            &GivenAnswers::new(),
+            self,
+        ) {
+            Err(Failure::Questions(mut open)) => {
+                open.questions = space_at(view, desk)?.details.questions().to_vec();
+                open.given = as_given(&open.questions, &booking.answers);
+                Err(Failure::Questions(open))
+            }
             resolved => resolved.map(drop),
         }
     }
 }
 
-/// The questions of all these desks. Of several with one key, the first counts.
-pub(crate) fn questions_of<'a>(
+/// The questions of a desk that a booking has not answered, and that its present desk does not ask.
+pub(crate) fn new_questions(
     view: &ReadView<'_>,
-    desks: impl IntoIterator<Item = &'a Desk>,
-) -> Vec<Question> {
-    let (mut zones, mut all) = (BTreeSet::new(), Vec::<Question>::new());
-    for desk in desks
-        .into_iter()
-        .filter(|it| zones.insert((it.space, it.zone)))
-    {
-        for question in query::questions_at(view.store, desk) {
-            if all.iter().all(|it| it.key != question.key) {
-                all.push(question);
-            }
-        }
-    }
-    all
+    booking: &BookingDetails,
+    desk: DeskId,
+) -> Result<Vec<Question>, Failure> {
+    let from = space_at(view, booking.booking.desk)?;
+    let mut new = space_at(view, desk)?.details.questions().to_vec();
+    new.retain(|it| {
+        !from.details.questions().contains(it)
+            && !booking
+                .answers
+                .iter()
+                .any(|answer| it.is_answered_by(answer))
+    });
+    Ok(new)
 }
 
 /// The stored answers to these questions, as a request would send them.

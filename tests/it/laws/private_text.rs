@@ -92,11 +92,11 @@ impl Marked {
         let at = |hour| local("03-03", hour);
         let mut bookings = Vec::new();
         for (name, hour) in [("ann", 8), ("manager", 9), ("former", 10)] {
-            let body = json!({"desk": room, "starts_at": at(hour), "user": ann});
+            let body = json!({"desk": room, "starts_at": at(hour), "user": ann, "title": "Plain"});
             bookings.push(self.write(name, "/bookings", body).await);
         }
         for (name, hour) in [("manager", 11), ("former", 12)] {
-            let body = json!({"desk": room, "starts_at": at(hour), "user": ann, "rrule": "FREQ=DAILY;COUNT=1"});
+            let body = json!({"desk": room, "starts_at": at(hour), "user": ann, "answers": {"purpose": "Plain"}, "rrule": "FREQ=DAILY;COUNT=1"});
             let series = self.write(name, "/bookings/series", body).await;
             let own = get(&format!(
                 "/api/v1/bookings/series/{}",

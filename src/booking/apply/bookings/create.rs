@@ -16,7 +16,7 @@ use crate::{
     meetings::{
         approval::Approval,
         attendee::check_people,
-        question::{Answer, check_answers},
+        question::{Answer, Question, check_answers},
     },
     memberships::settlement::Cause,
     query,
@@ -81,9 +81,10 @@ impl Entry<'_> {
             policy,
             ..
         } = admitted;
-        if let Some(mut answers) = draft.shared_answers {
+        if let Some(shared) = draft.shared_answers {
             let questions = query::questions_at(self.store, desk);
-            answers.retain(|answer| questions.iter().any(|it| it.is_answered_by(answer)));
+            let answer = |question: &Question| shared.iter().find(|it| question.is_answered_by(it));
+            let answers = Vec::from_iter(questions.iter().filter_map(answer).cloned());
             if !answers.is_empty() {
                 draft.info.get_or_insert_default().answers = Added(Some(answers));
             }

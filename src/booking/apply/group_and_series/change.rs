@@ -35,12 +35,12 @@ impl Entry<'_> {
     }
 
     fn change_occurrences(&mut self, change: &SeriesChange) -> Result<(), Refusal> {
-        let mut conflicts = Vec::new();
+        let (mut conflicts, mut answers) = (Vec::new(), change.answers.0.iter().flatten());
         for ((id, to), part) in change.moves.iter().zip(0u16..) {
             let patch = Patch {
                 to: Some((*to).into()),
                 title: change.title.clone(),
-                details: change.answers.0.clone().map(|answers| Details {
+                details: answers.next().cloned().map(|answers| Details {
                     answers: Some(answers),
                     attendees: None,
                 }),

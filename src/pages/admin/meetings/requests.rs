@@ -221,7 +221,7 @@ pub(crate) async fn decline(
     Path(id): Path<String>,
     form: Form,
 ) -> PageResult {
-    let (booking, keyed) = (
+    let ((booking, version), keyed) = (
         (booking_id(&id)?, form.text("version").parse().ok()),
         form.write(),
     );
@@ -233,7 +233,7 @@ pub(crate) async fn decline(
         staff_ctx
             .ctx
             .service()
-            .decline(&staff_ctx.staff, &keyed, booking, reason.clone())
+            .decline(&staff_ctx.staff, &keyed, booking, version, reason.clone())
     })
     .await
     .0;

@@ -179,6 +179,70 @@ async fn a_numbered_key_does_not_answer_another_question() {
 }
 
 #[tokio::test]
+async fn a_group_answers_two_questions_that_have_the_same_numbered_key() {
+    let club = Club::new(&["anna", "boris"]).await;
+    club.rules(json!({"questions": [question("question_1", "Purpose", "text")]}))
+        .await;
+    ask_in_room(&club, json!([question("question_1", "Lunches", "number")])).await;
+    let seats = json!([{"desk": club.desk}, {"desk": club.room, "email": email("boris")}]);
+    let group = json!({"starts_at": local("03-03", 9), "seats": seats, "answers": {"question_1": "Audit", "question_1_2": 2}});
+    succeeded(
+        club.call("anna", post("/api/v1/bookings/group").json(&group))
+            .await,
+    );
+    assert_eq!(
+        newest(&club, "anna").await["answers"],
+        json!({"question_1": "Audit"})
+    );
+    assert_eq!(
+        newest(&club, "boris").await["answers"],
+        json!({"question_1": 2})
+    );
+}
+
+#[tokio::test]
+async fn a_series_that_moves_to_new_questions_keeps_each_dates_answers() {
+    let club = Club::new(&["anna"]).await;
+    let purpose = question("purpose", "Purpose", "text");
+    club.rules(json!({"questions": [purpose]})).await;
+    ask_in_room(
+        &club,
+        json!([purpose, question("lunches", "Lunches", "number")]),
+    )
+    .await;
+    let series = json!({"desk": club.desk, "starts_at": local("03-10", 9), "rrule": "FREQ=DAILY;COUNT=2", "answers": {"purpose": "Audit"}});
+    let series = succeeded(
+        club.call("anna", post("/api/v1/bookings/series").json(&series))
+            .await,
+    );
+    let edit =
+        patch(&path(&series["bookings"][1], "")).json(&json!({"answers": {"purpose": "Review"}}));
+    succeeded(club.call("anna", edit).await);
+    let page = format!("/series/{}", series["id"].as_str().expect("an id"));
+    let (mut browser, action) = (
+        Browser::signed_in_as(&club.app, &email("anna")).await,
+        format!("{page}/change"),
+    );
+    let form = browser
+        .open(&page)
+        .await
+        .form(&action)
+        .fill("desk", &club.room);
+    let asked = browser.submit(&form).await.form(&action);
+    assert_eq!(
+        browser
+            .submit(&asked.fill("answers/lunches", "3"))
+            .await
+            .status,
+        303
+    );
+    assert_eq!(
+        newest(&club, "anna").await["answers"],
+        json!({"purpose": "Review", "lunches": 3})
+    );
+}
+
+#[tokio::test]
 async fn the_pages_never_give_a_key_twice() {
     let club = Club::new(&[]).await;
     club.app.admin(&email("root")).await;
@@ -235,6 +299,7 @@ async fn a_member_cannot_undo_a_decision_of_staff() {
             .await,
         );
         assert_eq!(browser.submit(&undo).await.status, 403);
-        assert!(browser.open(&page).await.text.contains("Closed"));
+        let shown = browser.open(&format!("{page}?done=cancelled")).await;
+        assert!(shown.text.contains("Closed") && shown.forms(&undo.action).is_empty());
     }
 }

@@ -132,7 +132,7 @@ async fn a_space_that_is_released_from_noon_is_shown_as_it_can_be_booked() {
     succeeded(
         club.call(
             "anna",
-            release.json(&json!({"from": "2026-03-03", "until": "2026-03-03"})),
+            release.json(&json!({"from": local("03-03", 12), "until": "2026-03-03"})),
         )
         .await,
     );

@@ -35,7 +35,7 @@ fn the_new_fields_keep_their_bytes() {
         from: placement().bookable_from,
         moves: Vec::new(),
         title: None,
-        answers: answers(),
+        answers: Added(answers().0.map(|it| vec![it])),
     };
     let attendee = Attendee {
         number: 1,
