@@ -66,6 +66,18 @@ impl Client {
         self.body_of(act(&id, "decline").body(json!({"reason": "Closed"})))
             .await?;
 
+        // A waitlist entry keeps its answers until a group gives the room up.
+        let answers = json!({"purpose": "Audit"});
+        let group = json!({"starts_at": instant(SLOT + 4), "seats": [{"desk": desks[0]}], "answers": answers});
+        let group = self
+            .id_of(post("bookings/group", group).token(&as_staff))
+            .await?;
+        let wait = json!({"desk": desks[0], "starts_at": instant(SLOT + 4), "answers": answers});
+        self.body_of(post("waitlist", wait).token(&token)).await?;
+        self.switch();
+        self.body_of(act(&format!("groups/{group}"), "cancel"))
+            .await?;
+
         let id = self.id_of(request(SLOT + 3)).await?;
         self.race([act(&id, "approve"), act(&id, "decline")])
             .await
