@@ -38,6 +38,14 @@ pub(crate) enum Authority {
 }
 
 impl Authority {
+    /// See [`own_booking`].
+    pub(crate) fn own_booking(self, store: &dyn Store, id: BookingId) -> Result<Booking, Refusal> {
+        keys::BOOKING
+            .get(store, id)
+            .filter(|booking| self.covers_booking(booking))
+            .ok_or(Refusal::NotFound(Kind::Booking))
+    }
+
     /// The authority of an active account.
     pub(crate) fn of(user: &User) -> Self {
         match user.role {
@@ -297,9 +305,5 @@ pub(crate) fn own_booking(
     actor: Actor,
     id: BookingId,
 ) -> Result<Booking, Refusal> {
-    let authority = authority(store, actor)?;
-    keys::BOOKING
-        .get(store, id)
-        .filter(|booking| authority.covers_booking(booking))
-        .ok_or(Refusal::NotFound(Kind::Booking))
+    authority(store, actor)?.own_booking(store, id)
 }

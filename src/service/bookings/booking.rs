@@ -18,7 +18,7 @@ use mesto_booking::{
         info::NewInfo,
     },
     command::MoveTo,
-    format::Since,
+    format::{Added, Since},
     ids::{BookingId, DeskId, SpaceId, UserId},
     meetings::{DetailsChange, MeetingCommand, attendee::Person, question::Answer},
     query,
@@ -142,23 +142,19 @@ impl Service {
         NewDetails { info, answers }: &NewDetails,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let prepare = |view: &ReadView<'_>| {
-            let (for_user, desk) = (wanted.user, wanted.desk);
+            let (for_user, desk, mut stored) = (wanted.user, wanted.desk, Ok(Added(None)));
             let placement = place_on(view, desk, |schedule| {
-                (
-                    wanted.starts_at,
-                    wanted
-                        .ends_at
-                        .unwrap_or_else(|| schedule.slot_end(wanted.starts_at)),
-                )
+                let space = schedule.space();
+                let mut asking = Asking::of(channel, caller, for_user, space.id);
+                if info.guest.is_some() {
+                    asking = asking.only_on_pages(view.format);
+                }
+                stored = asking.stored(space.details.questions(), answers);
+                let slot_end = || schedule.slot_end(wanted.starts_at);
+                (wanted.starts_at, wanted.ends_at.unwrap_or_else(slot_end))
             })?;
-            let asking = Asking::of(channel, caller, for_user, placement.space);
-            let asking = if info.guest.is_some() {
-                asking.only_on_pages(view.format)
-            } else {
-                asking
-            };
             let info = NewInfo {
-                answers: asking.stored(space_at(view, desk)?.details.questions(), answers)?,
+                answers: stored?,
                 ..info.clone()
             };
             let command = if info == NewInfo::default() {

@@ -2,7 +2,7 @@
 
 use crate::{
     apply::{Entry, check_version},
-    authorization::{Authority, own_booking},
+    authorization::Authority,
     bookings::{
         booking::Booking,
         judge::{MAX_DAYS_TOUCHED, may_change, may_decline, may_give_up},
@@ -23,13 +23,14 @@ impl Entry<'_> {
         expected_version: Option<u32>,
         reason: Option<Notice>,
     ) -> Result<Outcome, Refusal> {
-        let booking = own_booking(self.store, self.actor, id)?;
+        let authority = self.authority()?;
+        let booking = authority.own_booking(self.store, id)?;
         if booking.cancelled_at.is_some() {
             return Ok(Outcome::Booking(booking));
         }
         check_version(expected_version, booking.version)?;
         if !may_decline(self.view(), self.actor, &booking) {
-            self.may_cancel(self.authority()?, &booking)?;
+            self.may_cancel(authority, &booking)?;
         }
         Ok(Outcome::Booking(self.cancel_as(
             booking,
@@ -66,6 +67,7 @@ impl Entry<'_> {
         ending: Approval,
         reason: Option<Notice>,
     ) -> Booking {
+        let old = booking.clone();
         if booking.is_pending() {
             booking.approval = Added(Some(ending));
         }
@@ -76,7 +78,7 @@ impl Entry<'_> {
         }
         let hold = booking.hold.take();
         booking.cancelled_at = Some(self.now());
-        self.commit(&mut booking);
+        self.commit_over(&old, &mut booking);
         if let Some(hold) = hold {
             self.hold_is_over(hold);
         }

@@ -50,7 +50,11 @@ impl Entry<'_> {
 
     /// Stores the next version of a booking.
     pub(in crate::apply) fn commit(&mut self, new: &mut Booking) {
-        let old = &self.stored_booking(new.id);
+        self.commit_over(&self.stored_booking(new.id), new);
+    }
+
+    /// As [`Self::commit`], for a caller that has the stored version.
+    pub(super) fn commit_over(&mut self, old: &Booking, new: &mut Booking) {
         let transition = Transition::between(old, new);
         match transition {
             Transition::Stays => self.update_deadlines(old, new),
