@@ -243,9 +243,11 @@ impl Mailer {
 
     /// Returns how many emails were attempted, or `None` if there is nothing to do for now.
     async fn turn(&self, term: &mut Term) -> Result<Option<usize>, Failure> {
-        // The read must include the decisions of earlier leaders.
-        let deadline = self.service.read_deadline();
-        self.service.replica().read_barrier(deadline).await?;
+        // The read must include the decisions of earlier leaders. A proposal that was just applied has seen to that.
+        if !term.is_making_way {
+            let deadline = self.service.read_deadline();
+            self.service.replica().read_barrier(deadline).await?;
+        }
         let limit = max_failed_emails(self.service.replica().format());
         term.is_catching_up |= self.service.mail_outbox()?.waiting > limit / 2;
         self.settle_slow(term).await?;
