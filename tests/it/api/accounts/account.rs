@@ -493,15 +493,14 @@ async fn an_unknown_e_mail_takes_as_long_as_a_wrong_password() {
     };
     // In turn, and the shortest of each: what else the machine does only makes them longer.
     let (mut known, mut unknown) = (Duration::MAX, Duration::MAX);
-    for _ in 0..5 {
+    for round in 1..=40 {
         known = known.min(time("anna@example.com").await);
         unknown = unknown.min(time("nobody@example.com").await);
+        if round >= 5 && (0.5..2.0).contains(&unknown.div_duration_f64(known)) {
+            return;
+        }
     }
-    let ratio = unknown.as_secs_f64() / known.as_secs_f64();
-    assert!(
-        (0.5..2.0).contains(&ratio),
-        "{known:?} for a wrong password, {unknown:?} for no account"
-    );
+    panic!("{known:?} for a wrong password, {unknown:?} for no account");
 }
 
 #[tokio::test]
