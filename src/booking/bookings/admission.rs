@@ -46,7 +46,7 @@ impl Seated {
 }
 
 #[derive(Clone, Copy)]
-enum Asker {
+enum Source {
     /// A caller, whose origin depends on the desk's space.
     Caller(Authority),
     Known(Origin),
@@ -55,7 +55,7 @@ enum Asker {
 /// A user who may book, and who asks for them.
 pub(crate) struct Admission<'a> {
     view: View<'a>,
-    asker: Asker,
+    source: Source,
     /// The booking's user: its occupant, or the host of a guest.
     user: UserId,
     is_guest: bool,
@@ -70,7 +70,7 @@ impl<'a> Admission<'a> {
     pub(crate) fn new(view: View<'a>, origin: Origin, user: UserId) -> Self {
         Admission {
             view,
-            asker: Asker::Known(origin),
+            source: Source::Known(origin),
             user,
             is_guest: false,
             account: None,
@@ -81,7 +81,7 @@ impl<'a> Admission<'a> {
     /// As [`Self::new`], for the origin that a caller's role gives.
     pub(crate) fn by(view: View<'a>, authority: Authority, user: UserId) -> Self {
         Admission {
-            asker: Asker::Caller(authority),
+            source: Source::Caller(authority),
             ..Self::new(view, Origin::Member, user)
         }
     }
@@ -138,9 +138,9 @@ impl<'a> Admission<'a> {
     }
 
     fn origin_in(&self, space: SpaceId) -> Origin {
-        match self.asker {
-            Asker::Caller(it) => Origin::of_caller(it.manages(space), it.covers(self.user)),
-            Asker::Known(origin) => origin,
+        match self.source {
+            Source::Caller(it) => Origin::of_caller(it.manages(space), it.covers(self.user)),
+            Source::Known(origin) => origin,
         }
     }
 

@@ -293,7 +293,7 @@ pub(crate) fn picture(
     html! { div.plan.picture { (draw(&drawing)) } }
 }
 
-/// What the page that confirms a booking or a move shows.
+/// The contents of the page that confirms a booking or a move.
 struct Confirmation<'a> {
     hall: &'a Hall,
     desk: &'a Desk,

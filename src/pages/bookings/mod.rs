@@ -128,9 +128,9 @@ pub(super) fn whose(user: Option<&User>) -> Markup {
     html! { @if let Some(name) = name { (name) br; } span.fine { (email) } }
 }
 
-/// What a booking's page shows beside the booking.
+/// The contents of a booking's page other than the booking.
 struct Around {
-    /// What has just been done.
+    /// The name of the action that has just finished.
     note: Option<String>,
     /// Whether that took so long that the page explains it.
     waited: bool,

@@ -99,7 +99,7 @@ impl Form {
         pairs.chain([("key", self.key.as_str()), ("page", self.page.as_str())])
     }
 
-    /// What the service must know of a form that books.
+    /// The channel of a form that books: its consent to overage, and its language's decimal mark.
     #[must_use]
     pub fn channel(&self) -> Channel {
         Channel::Form {

@@ -49,7 +49,7 @@ pub struct NewBooking {
     pub ends_at: Option<Instant>,
 }
 
-/// What a new booking has beside its user and its place.
+/// The texts and people of a new booking.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct NewDetails {
     /// Without the answers.

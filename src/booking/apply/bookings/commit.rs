@@ -11,7 +11,7 @@ use crate::{
     spaces::calendar::LocalStart,
 };
 
-/// What a change does to the place that a booking holds.
+/// The effect of a change on a booking's place.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Transition {
     Stays,

@@ -24,7 +24,7 @@ use crate::{
     secret::TokenHash,
 };
 
-/// What a new booking has beside its user and its place.
+/// The fields of a new booking other than its user and its place.
 #[derive(Clone, Default)]
 pub(in crate::apply) struct Draft {
     pub(in crate::apply) group: Option<GroupId>,
