@@ -89,7 +89,10 @@ async function show(response, typed) {
   // Whoever has signed in anew since has to send it from a new page, but may want to see what they have typed.
   const refused = page.querySelector('[data-code="form_refused"] .lead');
   if (refused) return say(refused.textContent, 0);
-  if (page.querySelector("a[data-back]")) replaced.push({ title: document.title, main: document.querySelector("#main") });
+  // Without this script the link would lead to an empty form, so it is hidden until now.
+  const back = page.querySelector("a[data-back]");
+  back?.removeAttribute("hidden");
+  if (back) replaced.push({ title: document.title, main: document.querySelector("#main") });
   document.title = page.title;
   for (const part of ["#main", ".foot"]) document.querySelector(part).replaceWith(document.adoptNode(page.querySelector(part)));
   const heading = document.querySelector("#main h1");

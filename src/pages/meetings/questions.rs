@@ -43,7 +43,7 @@ pub(crate) fn page(ctx: &PageContext, form: &Form, open: &OpenQuestions) -> Resp
                 (inputs(ctx, &open.questions, true, &open.given, wrong))
                 div.actions {
                     button.main { (ctx.locale.t("go-on")) }
-                    a.button data-back href=(ctx.back()) { (ctx.locale.t("back")) }
+                    a.button data-back hidden href=(ctx.back()) { (ctx.locale.t("back")) }
                 }
             }
         }

@@ -28,7 +28,7 @@ pub(crate) fn warning(ctx: &PageContext, form: &Form, uses: &[Use]) -> Response<
                 @for (name, value) in form.pairs().filter(|(name, _)| *name != OVERAGE_ACCEPTED) { input type="hidden" name=(name) value=(value); }
                 (accepted(uses))
                 button.main { (locale.t("overage-book")) }
-                a.button data-back href=(ctx.back()) { (locale.t("back")) }
+                a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
             }
         }
     };
