@@ -77,7 +77,7 @@ struct Members {
 /// The code of the warning about a new account that may be an existing member's second. It refuses no row.
 pub(super) const POSSIBLE_DUPLICATE: &str = "possible_duplicate";
 
-/// What a member can be recognised by after a change of address.
+/// The name and the phone number, which identify a member after a change of address.
 fn marks(name: Option<&impl ToString>, phone: Option<&impl ToString>) -> Vec<String> {
     let digits = phone.map(|it| it.to_string().replace(|it: char| !it.is_ascii_digit(), ""));
     name.map(|it| text::fold(&it.to_string()))

@@ -30,7 +30,7 @@ pub(crate) struct DeskOccupancy<'a> {
     now: Instant,
 }
 
-/// What keeps somebody from a desk.
+/// A reason why a desk is not free.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Obstacle {
     Block,
