@@ -149,9 +149,7 @@ pub(crate) fn admission(
         Role::FrontDesk(space) => keys::SPACE.get(store, space).is_some(),
         Role::Member | Role::Admin => true,
     };
-    let invite = keys::INVITE_BY_HASH
-        .get(store, token)
-        .and_then(|id| keys::INVITE.get(store, id))
+    let invite = crate::query::invite_by_token(store, token)
         .filter(|invite| invite.admits(email, now) && has_its_space(invite));
     invite.map(Some).ok_or(Refusal::InviteInvalid)
 }

@@ -453,6 +453,8 @@ pub enum Command {
         block: BlockDraft,
         /// Whether bookings in the way are cancelled, as far as they haven't started; else they are a reason to refuse.
         cancel_bookings: bool,
+        /// The message for the users who lose a booking, in place of the block's reason.
+        notice: Added<9, Notice>,
     },
     /// Makes the desks of a block bookable again. Operator and admins.
     DeleteBlock { space: SpaceId, block: BlockId },
@@ -690,6 +692,13 @@ pub enum Command {
         since: Since<8>,
         command: crate::meetings::MeetingCommand,
     },
+    /// Takes one step of a [review](crate::bookings::review). System only.
+    ReviewBookings {
+        since: Since<9>,
+        step: crate::bookings::review::Step,
+    },
+    /// Adds some bookings from before format 9 to their users' [history](crate::query::history). System only.
+    IndexHistory { since: Since<9> },
 }
 
 /// The destination of a move: see [`Command::MoveBooking`].

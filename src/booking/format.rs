@@ -34,6 +34,7 @@
 //! | 8 | allowances, passes, teams, the next plan and the default plan; the clock change within a booking; charging no-shows |
 //! | 8 | monthly series, and changes of a series; approval, questions, attendees, visitors, public requests and devices |
 //! | 9 | members call each other back, and an archive's segments name their hashes |
+//! | 9 | emailed invitations to register; the mark of a booking whose place is unavailable; webhooks for every change |
 
 use std::cell::Cell;
 
@@ -68,6 +69,12 @@ pub mod since {
     pub const FRONT_DESK_SEARCH: u32 = 8;
     /// Allowances, passes, teams and the default plan.
     pub const ALLOWANCES: u32 = 8;
+    /// Invitations that verify their address, or are used through an identity provider.
+    pub const EMAILED_INVITES: u32 = 9;
+    /// Blocks with a notice, which a bulk cancel makes to keep the time closed.
+    pub const BLOCK_NOTICES: u32 = 9;
+    /// Webhooks for every change.
+    pub const EVERY_CHANGE: u32 = 9;
 }
 
 macro_rules! gates {
@@ -152,6 +159,22 @@ gates! {
     always_emails_changes = 9;
     /// Whether a suspension ends the invitations that a team's manager has made.
     ends_invitations_on_suspension = 9;
+    /// Whether a new password and a suspension end emailed links and a lockout, and invited staff keep their second factor.
+    ends_links_and_lockouts = 9;
+    /// Whether upcoming bookings are [reviewed](crate::bookings::review) after an edit of their desk or its opening hours.
+    reviews_bookings = 9;
+    /// Whether a user's bookings and the groups that they organise are indexed by time.
+    indexes_history = 9;
+    /// Whether [former layouts](crate::spaces::former) are kept for the statistics.
+    keeps_former_layouts = 9;
+    /// Whether a booking that the waitlist makes too late for the cancellation deadline can be declined.
+    lets_late_promotions_be_declined = 9;
+    /// Whether a seat that has moved to another time stays when its group is cancelled, and an organiser without a seat is emailed.
+    follows_groups = 9;
+    /// Whether the bookings that a block cancels get a notice.
+    explains_blocks = 9;
+    /// Whether erased details are an event, and a ping or a new URL ends a webhook's wait.
+    reports_every_change = 9;
 }
 
 thread_local! {

@@ -68,7 +68,7 @@ mod store;
 pub mod text;
 pub mod webhooks;
 
-pub use apply::{Preview, apply, preview};
+pub use apply::{Preview, apply, preview, read_after};
 pub use command::{Actor, Command, DedupKey, Envelope, Fingerprint, Placement};
 pub use instant::{Instant, Interval, UtcDay};
 pub use keys::mark;

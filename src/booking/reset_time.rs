@@ -27,6 +27,7 @@ use crate::{
         settlement::{Cause, settle},
         team::{TEAM_INVITATION_TTL_MS, TeamInvitation},
     },
+    spaces::former,
     statistics::Month,
     store::{Order, Store, StoreMut},
     webhooks::Webhook,
@@ -72,6 +73,7 @@ pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
             progress.due = progress.due.min(now);
         },
     );
+    reset_former_layouts(store, now);
     reset_memberships(store, now);
     resume_pending_work(store, now);
 }
@@ -166,6 +168,26 @@ where
         change(&mut record);
         if record != before {
             keys::put(store, &key, &record);
+        }
+    }
+}
+
+/// Edits that lie ahead count as made now.
+fn reset_former_layouts(store: &mut dyn StoreMut, now: Instant) {
+    let until = former::rounded(now);
+    for space in keys::SPACE.all(store) {
+        let ahead =
+            keys::FORMER_LAYOUT.list_of(store, space.id, Some((until, u64::MAX)), usize::MAX);
+        for mut record in ahead {
+            let id = record.state.id(space.id);
+            keys::FORMER_LAYOUT.delete(store, (space.id, (record.until, id)));
+            record.until = until;
+            if keys::FORMER_LAYOUT
+                .get(store, (space.id, (until, id)))
+                .is_none()
+            {
+                keys::FORMER_LAYOUT.put(store, (space.id, (until, id)), &record);
+            }
         }
     }
 }

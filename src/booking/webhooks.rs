@@ -38,7 +38,7 @@ pub const MAX_REDELIVERIES: usize = 16;
 pub const MAX_URL_BYTES: usize = 512;
 
 /// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are stored.
-const KINDS: [&str; 29] = [
+const KINDS: [&str; 62] = [
     "booked",
     "moved",
     "cancelled",
@@ -68,21 +68,56 @@ const KINDS: [&str; 29] = [
     "declined",
     "attendee_arrived",
     "visitor_arrived",
+    "archived",
+    "restored",
+    "deleted",
+    "title_changed",
+    "details_changed",
+    "place_changed",
+    "check_in_undone",
+    "visitor_expected",
+    "visitor_removed",
+    "device_saved",
+    "device_paired",
+    "device_deleted",
+    "registered",
+    "renamed",
+    "email_changed",
+    "email_verified",
+    "phone_changed",
+    "note_changed",
+    "privacy_changed",
+    "role_set",
+    "barred",
+    "admitted",
+    "erased",
+    "plan_saved",
+    "plan_deleted",
+    "team_saved",
+    "team_deleted",
+    "desk_assigned",
+    "desk_unassigned",
+    "desk_released",
+    "desk_taken_back",
+    "settings_changed",
+    "branding_changed",
 ];
 
 /// A non-empty set of event kinds that a webhook can subscribe to.
 #[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
-#[serde(try_from = "u32")]
-pub struct Kinds(u32);
+#[serde(try_from = "u64")]
+pub struct Kinds(u64);
 
-/// How many of [`KINDS`] the formats before 8 have.
-const OF_FIRST_RELEASE: usize = 19;
+/// Each format that added kinds, and how many of [`KINDS`] it has.
+const KINDS_OF_FORMAT: [(u32, usize); 3] = [
+    (format::OLDEST, 19),
+    (format::since::ALLOWANCES, 29),
+    (format::since::EVERY_CHANGE, KINDS.len()),
+];
 
 impl Serialize for Kinds {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.0 >> OF_FIRST_RELEASE != 0 {
-            format::require(format::since::ALLOWANCES);
-        }
+        format::require(self.format());
         self.0.serialize(serializer)
     }
 }
@@ -100,11 +135,18 @@ impl Kinds {
     /// # Errors
     /// Fails if there are no names, or if a name is not an event kind that webhooks can receive.
     pub fn named<'a>(names: impl IntoIterator<Item = &'a str>) -> Result<Kinds, KindsError> {
-        let bits = names.into_iter().try_fold(0, |bits, name| {
+        let bits = names.into_iter().try_fold(0_u64, |bits, name| {
             let place = KINDS.iter().position(|known| *known == name);
             place.map(|place| bits | 1 << place).ok_or(KindsError)
         });
         Kinds::try_from(bits?)
+    }
+
+    /// The oldest format that has all of them.
+    pub(crate) fn format(self) -> u32 {
+        let mut formats = KINDS_OF_FORMAT.iter();
+        let oldest = formats.find(|(_, known)| self.0 >> known == 0);
+        oldest.map_or(u32::MAX, |(format, _)| *format)
     }
 
     /// Their names, in a fixed order.
@@ -123,19 +165,12 @@ impl Kinds {
     }
 }
 
-impl TryFrom<u32> for Kinds {
+impl TryFrom<u64> for Kinds {
     type Error = KindsError;
 
-    fn try_from(bits: u32) -> Result<Kinds, KindsError> {
-        let known = if format::has(format::since::ALLOWANCES) {
-            KINDS.len()
-        } else {
-            OF_FIRST_RELEASE
-        };
-        if bits == 0 || bits >= 1 << known {
-            return Err(KindsError);
-        }
-        Ok(Kinds(bits))
+    fn try_from(bits: u64) -> Result<Kinds, KindsError> {
+        let is_known = bits != 0 && format::has(Kinds(bits).format());
+        is_known.then_some(Kinds(bits)).ok_or(KindsError)
     }
 }
 
@@ -452,7 +487,7 @@ impl Webhook {
         }
         let name = event.kind.name();
         let Some(space) = event.space else {
-            // Events about memberships go only to a webhook that names them.
+            // Events about accounts and memberships go only to a webhook that names them.
             return self.kinds.is_some_and(|kinds| kinds.contains(name));
         };
         KINDS.contains(&name)
@@ -537,7 +572,7 @@ mod tests {
         let kinds = Kinds::named(["moved", "booked", "booked"]).unwrap();
         assert_eq!(kinds.names().collect::<Vec<_>>(), ["booked", "moved"]);
         assert!(kinds.contains("moved") && !kinds.contains("cancelled"));
-        assert_eq!(Kinds::named(["registered"]), Err(KindsError));
+        assert_eq!(Kinds::named(["session_opened"]), Err(KindsError));
         assert_eq!(Kinds::named([]), Err(KindsError));
         let all = Kinds::named(Kinds::NAMES.iter().copied()).unwrap();
         assert_eq!(all.names().count(), KINDS.len());

@@ -40,6 +40,8 @@ pub enum AccessCommand {
         hash: TokenHash,
         /// The lifetime, at most [`crate::accounts::invite::MAX_INVITE_TTL_MS`].
         ttl_ms: u64,
+        /// Set if the proposer emails the link to the address.
+        emailed: Added<9, ()>,
     },
     /// Revokes an invitation, or removes a used one from the list. Operator and admins.
     DeleteInvite { invite: InviteId },

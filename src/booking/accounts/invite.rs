@@ -2,6 +2,7 @@
 
 use super::account::Role;
 use crate::{
+    format::Added,
     ids::{InviteId, UserId},
     instant::{DAY_MS, Instant},
     secret::TokenHash,
@@ -27,6 +28,8 @@ pub struct Invite {
     pub created_at: Instant,
     pub expires_at: Instant,
     pub used: Option<Use>,
+    /// Set if the link was emailed to the address, so that registering with it verifies the address.
+    pub emailed: Added<9, ()>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

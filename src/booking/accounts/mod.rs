@@ -6,6 +6,7 @@ pub mod identity;
 pub mod invite;
 pub mod language;
 pub mod second_factor;
+pub mod security;
 pub mod sso;
 pub mod token;
 pub mod unproven;

@@ -120,6 +120,8 @@ pub struct Assertion {
     pub team: Added<8, Option<TeamId>>,
     /// The account to which the browser was signed in already.
     pub signed_in_as: Option<UserId>,
+    /// The invitation whose link the sign-in began with.
+    pub invite: Added<9, TokenHash>,
 }
 
 /// Why an assertion signs nobody in.

@@ -2,7 +2,7 @@
 //!
 //! Once a day a pass goes through the bookings in order of creation, from the oldest that is not anonymous to the first that is too
 //! new. It takes one short step a second, so no command waits for it. An anonymous booking keeps its desk and its times, which is all
-//! that statistics count. The ledger does not change: it still says which account made or cancelled a booking.
+//! that statistics count. The ledger still says which account made or cancelled a booking.
 
 use super::Entry;
 use crate::{
@@ -93,8 +93,7 @@ impl Entry<'_> {
         if let Some(mut group) = booking.group.and_then(|id| keys::GROUP.get(self.store, id))
             && self.are_anonymous(group.bookings())
         {
-            group.organiser = UserId::NOBODY;
-            keys::GROUP.save(self.store, &group);
+            self.forget_organiser(&mut group);
         }
     }
 

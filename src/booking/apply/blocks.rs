@@ -7,12 +7,14 @@
 
 use super::{Entry, full};
 use crate::{
+    format,
     ids::{BlockId, SpaceId},
     instant::{DAY_MS, Interval},
     keys::{self, block_sheet::Blocked},
     ledger::EventKind,
     reply::{Kind, Outcome, Refusal},
     spaces::block::{Block, BlockDraft, InTheWay, MAX_BLOCKS_PER_DESK, MAX_IN_THE_WAY},
+    text::Notice,
 };
 
 /// How long a block is kept after its end, in milliseconds. It stays longer where no new ones come.
@@ -26,6 +28,7 @@ impl Entry<'_> {
         space: SpaceId,
         draft: BlockDraft,
         cancel_bookings: bool,
+        notice: Option<Notice>,
     ) -> Result<Outcome, Refusal> {
         self.require_staff_of(space)?;
         keys::SPACE
@@ -46,6 +49,13 @@ impl Entry<'_> {
         for found in &in_the_way {
             let booking = keys::BOOKING.get(self.store, found.booking);
             self.cancel(booking.expect("a sheet names bookings that exist"));
+        }
+        let notice = notice.or_else(|| draft.reason.as_ref()?.as_str().parse().ok());
+        if let Some(notice) = notice.filter(|_| !in_the_way.is_empty())
+            && format::explains_blocks(self.stamp.format)
+        {
+            let ids = in_the_way.iter().map(|it| it.booking).collect();
+            keys::notice::put(self.store, self.stamp.index, &notice, ids);
         }
         let block = self.block(space, draft, interval);
         Ok(Outcome::Blocked {

@@ -79,10 +79,8 @@ impl Entry<'_> {
             if user.role == Role::FrontDesk(space.id) {
                 user.role = Role::Member;
                 self.save_user(&mut user);
-                self.note(Identity::RoleSet {
-                    user: user.id,
-                    role: user.role,
-                });
+                let (user, role) = (user.id, user.role);
+                self.secure(Identity::RoleSet { user, role }, None);
             }
         }
         is_last
@@ -100,8 +98,9 @@ impl Entry<'_> {
         }
         *records += self.delete_image(hall.image.0);
         for zone in &hall.zones {
-            keys::zone_rules::set(self.store, hall.space, zone.id, &ZoneRules::default());
+            self.set_zone_rules(hall.space, zone.id, &ZoneRules::default());
         }
+        self.keep_former_hall(hall);
         keys::HALL_BY_ID.delete(self.store, hall.id);
         keys::HALL.delete(self.store, (hall.space, hall.id));
         self.totals().halls -= 1;
@@ -130,6 +129,10 @@ impl Entry<'_> {
         keys::block_sheet::delete(self.store, desk.space, desk.id);
         keys::DESK_OF_SPACE.remove(self.store, ((desk.space, desk.hall), desk.id));
         keys::DESK.delete(self.store, desk.id);
+        self.keep_former_desk(Some(desk), None);
+        if keys::RENAMED_DESK.get(self.store, desk.id).is_some() {
+            keys::RENAMED_DESK.delete(self.store, desk.id);
+        }
         self.totals().desks -= 1;
         records
     }

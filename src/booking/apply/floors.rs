@@ -48,8 +48,7 @@ impl Entry<'_> {
         }
         let id = id.unwrap_or_else(|| self.make_hall(space));
         let (name, plan) = (floor.hall.name, floor.hall.plan);
-        let zones_before = old.as_ref().map_or_else(Vec::new, |old| old.zones.clone());
-        let zones = self.put_zones(space, &zones_before, floor.hall.zones);
+        let zones = self.put_zones(space, old.as_ref(), floor.hall.zones);
         let mut hall = Hall {
             id,
             space,

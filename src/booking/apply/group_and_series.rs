@@ -4,7 +4,7 @@
 
 mod change;
 
-use std::{convert::Infallible, ops::RangeInclusive};
+use std::convert::Infallible;
 
 use super::{Entry, bookings::Draft};
 use crate::{
@@ -23,7 +23,9 @@ use crate::{
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
     keys,
+    ledger::EventKind,
     meetings::question::{Answer, check_answers, check_shared_answers},
+    query,
     reply::{Invalid, Kind, Outcome, Refusal},
 };
 
@@ -81,6 +83,13 @@ impl Entry<'_> {
             size: size_of(&bookings),
         };
         keys::GROUP.save(self.store, &group);
+        self.index_group(&group, interval.ends());
+        // An organiser with a seat gets that seat's email.
+        if format::follows_groups(self.stamp.format)
+            && bookings.iter().all(|it| it.user != organiser)
+        {
+            self.record(space, EventKind::OrganiserEmailDue { group: id });
+        }
         Ok(Outcome::Group { group, bookings })
     }
 
@@ -267,8 +276,10 @@ impl Entry<'_> {
             .get(self.store, id)
             .filter(|group| authority.covers(group.organiser) || authority.manages(group.space))
             .ok_or(Refusal::NotFound(Kind::Group))?;
-        let owner = group.organiser;
-        let bookings = self.cancel_parts(owner, group.bookings(), Instant::EPOCH..=Instant::MAX)?;
+        let time = query::group_interval(self.store, &group)
+            .filter(|_| format::follows_groups(self.stamp.format));
+        let is_with_group = |it: &Booking| time.is_none_or(|time| time.overlaps(it.interval));
+        let bookings = self.cancel_parts(group.organiser, group.bookings(), is_with_group)?;
         Ok(Outcome::Group { group, bookings })
     }
 
@@ -280,7 +291,9 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         let series = self.own_series(id)?;
         let starts = from.unwrap_or(Instant::EPOCH)..=until.unwrap_or(Instant::MAX);
-        let bookings = self.cancel_parts(series.user, series.bookings(), starts)?;
+        let bookings = self.cancel_parts(series.user, series.bookings(), |it| {
+            starts.contains(&it.interval.starts())
+        })?;
         Ok(Outcome::Series { series, bookings })
     }
 
@@ -293,7 +306,7 @@ impl Entry<'_> {
             .ok_or(Refusal::NotFound(Kind::Series))
     }
 
-    /// Cancels the bookings that start within `starts` and can still be cancelled. The others stay, as do bookings that were
+    /// Cancels the bookings that are wanted and can still be cancelled. The others stay, as do bookings that were
     /// moved to a space where the caller has no authority.
     ///
     /// # Errors
@@ -302,7 +315,7 @@ impl Entry<'_> {
         &mut self,
         owner: UserId,
         ids: impl Iterator<Item = BookingId>,
-        starts: RangeInclusive<Instant>,
+        is_wanted: impl Fn(&Booking) -> bool,
     ) -> Result<Vec<Booking>, Refusal> {
         let authority = self.authority()?;
         let (mut given_up, mut kept) = (0, None);
@@ -311,7 +324,7 @@ impl Entry<'_> {
             let booking = keys::BOOKING.get(self.store, id);
             let booking = booking.expect("a group and a series have bookings that exist");
             let is_meant = booking.cancelled_at.is_none()
-                && starts.contains(&booking.interval.starts())
+                && is_wanted(&booking)
                 && (authority.covers(owner) || authority.manages(booking.space));
             let may = match is_meant.then(|| self.may_cancel(authority, &booking)) {
                 Some(Ok(())) => true,

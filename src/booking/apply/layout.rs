@@ -80,6 +80,7 @@ impl Entry<'_> {
             keys::SPACE_BY_SLUG.put(self.store, &details.slug, &space.id);
         }
         let has_new_time_zone = space.details.time_zone != details.time_zone;
+        self.replace_hours(space.id, &space.details, &details);
         space.details = details;
         space.schedule_revision += 1;
         if has_new_time_zone {
@@ -126,8 +127,7 @@ impl Entry<'_> {
         }
         let id = id.unwrap_or_else(|| self.make_hall(space));
         let image = Added(old.as_ref().and_then(|old| old.image.0));
-        let before = old.map_or_else(Vec::new, |old| old.zones);
-        let zones = self.put_zones(space, &before, draft.zones);
+        let zones = self.put_zones(space, old.as_ref(), draft.zones);
         let (name, plan) = (draft.name, draft.plan);
         let hall = Hall {
             id,
@@ -198,7 +198,7 @@ impl Entry<'_> {
     pub(super) fn put_zones(
         &mut self,
         space: SpaceId,
-        before: &[Zone],
+        old: Option<&Hall>,
         drafts: Vec<ZoneDraft>,
     ) -> Vec<Zone> {
         let (mut zones, mut changed) = (Vec::with_capacity(drafts.len()), false);
@@ -210,14 +210,17 @@ impl Entry<'_> {
         } in drafts
         {
             let id = id.unwrap_or_else(|| ZoneId::assigned(self.stamp.index, self.ordinal()));
-            changed |= keys::zone_rules::set(self.store, space, id, &rules);
+            changed |= self.set_zone_rules(space, id, &rules);
             self.prepare_for_requests(rules.limits(Rules::default()));
             zones.push(Zone { id, name, kind });
         }
         let is_gone = |old: &&Zone| zones.iter().all(|zone| zone.id != old.id);
-        for gone in before.iter().filter(is_gone) {
-            changed |= keys::zone_rules::set(self.store, space, gone.id, &ZoneRules::default());
-            changed |= self.is_waited_for(space, gone.id);
+        if let Some(hall) = old {
+            for gone in hall.zones.iter().filter(is_gone) {
+                self.keep_former_hall(hall);
+                changed |= self.set_zone_rules(space, gone.id, &ZoneRules::default());
+                changed |= self.is_waited_for(space, gone.id);
+            }
         }
         if changed {
             self.raise_schedule(space);
@@ -376,6 +379,10 @@ impl Entry<'_> {
 
     fn save_desk(&mut self, desk: &Desk, old: Option<&Desk>) {
         keys::DESK.save(self.store, desk);
+        self.keep_former_desk(old, Some(desk));
+        if let Some(old) = old {
+            self.review_desk(old, desk);
+        }
         // A desk's position and label do not matter to the waitlist.
         let for_the_waiting = |desk: &Desk| (desk.zone, desk.kind, desk.features.clone());
         let news =

@@ -30,6 +30,7 @@ mod check_in;
 mod deletion;
 mod feeds;
 mod floors;
+mod former_layouts;
 mod group_and_series;
 mod guests;
 mod imports;
@@ -69,7 +70,7 @@ use crate::{
 use accounts::Opening;
 use bookings::{Destination, Patch};
 use keys::answer::Answer;
-pub use preview::{Preview, preview};
+pub use preview::{Preview, preview, read_after};
 use waitlist_promotion::Promotion;
 
 /// Housekeeping is done by every entry whose index is a multiple of this.
@@ -435,7 +436,8 @@ impl<'a> Entry<'a> {
                 space,
                 block,
                 cancel_bookings,
-            } => self.create_block(space, block, cancel_bookings),
+                notice,
+            } => self.create_block(space, block, cancel_bookings, notice.0),
             Command::DeleteBlock { space, block } => self.delete_block(space, block),
             Command::ChangeUser {
                 user,
@@ -518,6 +520,8 @@ impl<'a> Entry<'a> {
             Command::Recount { step, .. } => self.take_recount_step(&step),
             Command::UndoCheckIn { booking, .. } => self.undo_check_in(booking),
             Command::UndoBooking { booking, .. } => self.undo_booking(booking),
+            Command::ReviewBookings { step, .. } => self.take_review_step(&step),
+            Command::IndexHistory { .. } => self.index_some_history(),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! What a command that books would do, without doing it.
+//! Previews: the effects of a command, without deciding it.
 
 use super::Entry;
 use crate::{
@@ -32,6 +32,31 @@ pub struct Preview {
 /// Decides a command as the entry after `index`, and discards the result. A command that would be refused does nothing.
 #[must_use]
 pub fn preview(view: View<'_>, index: u64, actor: Actor, command: Command) -> Preview {
+    on_scratch(view, index, actor, |entry, before| {
+        entry.preview(before, command)
+    })
+}
+
+/// Reads the state that a command would leave; `None` if it would be refused.
+pub fn read_after<T>(
+    view: View<'_>,
+    index: u64,
+    actor: Actor,
+    command: Command,
+    read: impl FnOnce(&dyn Store) -> T,
+) -> Option<T> {
+    on_scratch(view, index, actor, |entry, _| {
+        entry.decide(command).ok().map(|_| read(entry.store))
+    })
+}
+
+/// Runs `work` on the entry after `index`, which writes to a scratch store. It also gets the state before its own writes.
+fn on_scratch<T>(
+    view: View<'_>,
+    index: u64,
+    actor: Actor,
+    work: impl FnOnce(&mut Entry<'_>, &dyn Store) -> T,
+) -> T {
     let stamp = Stamp {
         index: index + 1,
         now: view.now,
@@ -49,7 +74,7 @@ pub fn preview(view: View<'_>, index: u64, actor: Actor, command: Command) -> Pr
         next_event,
         ..Entry::new(&mut after, stamp, head)
     };
-    entry.preview(&before, command)
+    work(&mut entry, &before)
 }
 
 impl Entry<'_> {

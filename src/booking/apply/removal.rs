@@ -10,7 +10,7 @@
 use super::Entry;
 use crate::{
     bookings::{bulk_cancel::MAX_BULK_CANCEL_BOOKINGS, waitlist::MAX_WAITS_PER_SPACE},
-    format::Added,
+    format::{self, Added},
     ids::{DeskId, SpaceId},
     instant::{Instant, Interval, UtcDay},
     keys,
@@ -242,6 +242,9 @@ impl Entry<'_> {
     fn mark_desk(&mut self, mut desk: Desk, archived: Option<Archived>) {
         desk.archived = Added(archived);
         desk.version += 1;
+        if format::keeps_former_layouts(self.stamp.format) {
+            self.keep_former_desk(keys::DESK.get(self.store, desk.id).as_ref(), Some(&desk));
+        }
         keys::DESK.save(self.store, &desk);
     }
 
@@ -316,7 +319,7 @@ impl Entry<'_> {
     }
 
     /// Ends the waitlist entries that only the target can satisfy. Returns whether none is left.
-    fn end_waits(&mut self, space: SpaceId, target: Target) -> bool {
+    pub(super) fn end_waits(&mut self, space: SpaceId, target: Target) -> bool {
         let mut list = keys::wait_of_space::after(self.store, space, None, MAX_WAITS_PER_SPACE);
         list.retain(|(_, listed)| match target {
             Target::Space(_) => true,

@@ -104,5 +104,11 @@ impl Entry<'_> {
             let settings = query::settings_in_force(self.store, self.stamp.format);
             keys::SETTINGS.put(self.store, &settings);
         }
+        let totals = self.head.totals;
+        if format::indexes_history(self.stamp.format)
+            && totals.users + totals.bookings + totals.bookings_cancelled == 0
+        {
+            keys::HISTORY_PROGRESS.put(self.store, &None);
+        }
     }
 }

@@ -33,8 +33,15 @@ impl Entry<'_> {
             } => {
                 let mut hook = self.existing_webhook(webhook)?;
                 check_version(expected_version, hook.version)?;
-                let takes_over = url.as_ref().is_some_and(|url| *url != hook.url)
-                    || (enabled == Some(true) && hook.state != State::Active);
+                let has_new_url = url.as_ref().is_some_and(|url| *url != hook.url);
+                if has_new_url
+                    && hook.state == State::Active
+                    && format::reports_every_change(self.stamp.format)
+                {
+                    hook.failing = None;
+                }
+                let takes_over =
+                    has_new_url || (enabled == Some(true) && hook.state != State::Active);
                 if takes_over && format::ends_access_with_its_maker(self.stamp.format) {
                     hook.set_owner(self.actor);
                 }
@@ -65,9 +72,12 @@ impl Entry<'_> {
                 self.changed_webhook(hook, WebhookAction::SecretRotated)
             }
             WebhookCommand::Ping { webhook } => {
-                let hook = self.existing_webhook(webhook)?;
+                let mut hook = self.existing_webhook(webhook)?;
                 if hook.state != State::Active {
                     return Err(Refusal::WebhookOff);
+                }
+                if self.end_wait_of(&mut hook) {
+                    keys::WEBHOOK.save(self.store, &hook);
                 }
                 let message = MessageId::assigned(self.stamp.index, self.next_event);
                 self.record_webhook(webhook, WebhookAction::Pinged);
@@ -143,7 +153,12 @@ impl Entry<'_> {
         let records = keys::ledger::from(self.store, message.origin(), 1);
         let event = records.first().map(|record| &record.event);
         let is_it = event.is_some_and(|event| {
-            (event.index, event.ordinal) == message.origin() && hook.wants(event)
+            // An older build knows fewer kinds.
+            let kind = Kinds::named([event.kind.name()]);
+            (event.index, event.ordinal) == message.origin()
+                && hook.wants(event)
+                && (!kind.is_ok_and(|it| it.format() == format::since::EVERY_CHANGE)
+                    || format::reports_every_change(self.stamp.format))
         });
         if !is_it {
             return Err(Refusal::NotFound(Kind::Message));
@@ -155,7 +170,21 @@ impl Entry<'_> {
             return Err(full(MAX_REDELIVERIES));
         }
         hook.again.push(message);
+        self.end_wait_of(&mut hook);
         self.changed_webhook(hook, WebhookAction::Replayed)
+    }
+
+    /// Makes the next attempt due now, without using one up. Returns whether the webhook was waiting.
+    fn end_wait_of(&self, hook: &mut Webhook) -> bool {
+        let is_waiting = |it: &&mut Failing| {
+            it.retry_at > Some(self.now()) && format::reports_every_change(self.stamp.format)
+        };
+        let Some(failing) = hook.failing.as_mut().filter(is_waiting) else {
+            return false;
+        };
+        failing.attempts = failing.attempts.saturating_sub(1);
+        failing.retry_at = Some(self.now());
+        true
     }
 
     fn advance_webhook(&mut self, id: WebhookId, progress: &Progress) -> Result<Outcome, Refusal> {

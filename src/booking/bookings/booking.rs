@@ -1,5 +1,6 @@
 //! The booking record and its status.
 
+use super::review::Unavailable;
 use crate::{
     format::Added,
     ids::{BookingId, DeskId, GroupId, HallId, SeriesId, SpaceId, UserId, WaitId, ZoneId},
@@ -52,6 +53,8 @@ pub struct Booking {
     pub accepted: Added<8, ()>,
     /// Set if it needs or needed the approval of staff.
     pub approval: Added<8, Approval>,
+    /// Set if an edit of its desk or of the opening hours keeps it from being used.
+    pub unavailable: Added<9, Unavailable>,
 }
 
 /// An unconfirmed offer from the waitlist.

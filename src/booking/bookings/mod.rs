@@ -12,5 +12,6 @@ pub mod judge;
 pub mod nearby;
 pub mod origin;
 pub mod recurrence;
+pub mod review;
 pub mod sheet;
 pub mod waitlist;

@@ -191,8 +191,20 @@ impl<A: Part + Copy, B: Part, V: Serialize + DeserializeOwned> Table<(A, B), V> 
         after: Option<B>,
         limit: usize,
     ) -> Vec<V> {
-        let after = after.map(|last| (first, last));
-        values(&self.scan(store, &first, after, Order::Ascending, limit))
+        self.list_in_order(store, first, after, Order::Ascending, limit)
+    }
+
+    /// As [`Self::list_of`], in either order.
+    pub(crate) fn list_in_order(
+        &self,
+        store: &dyn Store,
+        first: A,
+        past: Option<B>,
+        order: Order,
+        limit: usize,
+    ) -> Vec<V> {
+        let past = past.map(|last| (first, last));
+        values(&self.scan(store, &first, past, order, limit))
     }
 
     /// As [`Self::list_of`], with the rest of each key.

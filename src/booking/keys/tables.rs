@@ -17,6 +17,7 @@ use crate::{
         booking::Booking,
         feed::Feed,
         group_and_series::{Group, Series},
+        review,
         waitlist::Wait,
     },
     branding::{
@@ -41,11 +42,13 @@ use crate::{
         team::{Team, TeamInvitation},
         terms::Grant,
     },
+    query::StartCursor,
     secret::{KeySecret, TokenHash},
     settings::Settings,
     spaces::{
         block::Block,
         calendar::LocalDate,
+        former::FormerLayout,
         layout::{Desk, Hall, Space},
     },
     statistics::Month,
@@ -82,6 +85,8 @@ pub(crate) const COPIED_INVITATION: Table<UserId, Vec<TokenHash>> = Table::new(0
 pub(crate) const ADMIN_TERM: Table<UserId, u64> = Table::new(0xa5);
 /// The address that a user has asked for. It is stored as long as the token that confirms it.
 pub(crate) const REQUESTED_EMAIL: Table<UserId, Email> = Table::new(0xa6);
+/// The log index of the last event that has ended a lockout. Each node counts failed sign-ins under it.
+pub(crate) const LOCKOUT_ENDED: Table<UserId, u64> = Table::new(0xd0);
 
 // Spaces.
 pub(crate) const SPACE: Table<SpaceId, Space> = Table::new(0x10);
@@ -100,6 +105,12 @@ pub(crate) const FORMER_DESK: Index<(SpaceId, DeskId)> = Index::new(0x82);
 pub(crate) const MEMBERSHIP_PLAN: Table<MembershipPlanId, MembershipPlan> = Table::new(0x7c);
 /// The desks that are assigned to a user.
 pub(crate) const DESK_OF_OWNER: Index<(UserId, DeskId)> = Index::new(0x7d);
+/// By the time of the change, and the number of the changed record's id.
+pub(crate) const FORMER_LAYOUT: Table<(SpaceId, (Instant, u64)), FormerLayout> = Table::new(0xd1);
+/// The log index at which a desk with bookings last got another label or kind.
+pub(crate) const RENAMED_DESK: Table<DeskId, u64> = Table::new(0xd2);
+/// The unfinished reviews.
+pub(crate) const REVIEW: Table<SpaceId, review::Progress> = Table::new(0xd3);
 /// Images, pending or in use.
 pub(crate) const IMAGE: Table<ImageId, ImageRecord> = Table::new(0x8e);
 
@@ -136,6 +147,13 @@ type PlanAndTeam = (Option<MembershipPlanId>, Option<TeamId>);
 /// Active, past and cancelled ones.
 pub(crate) const BOOKING: Table<BookingId, Booking> = Table::new(0x20);
 pub(crate) const BOOKING_OF_USER: Index<(UserId, BookingId)> = Index::new(0x21);
+/// A user's bookings that are not on their sheets, by start: cancelled and released ones, and those of their guests.
+pub(crate) const HISTORY: Table<(UserId, StartCursor), StartCursor> = Table::new(0xd4);
+/// The last booking from before format 9 that was indexed; `None` once all are.
+pub(crate) const HISTORY_PROGRESS: Single<Option<BookingId>> = Single::new(0xd5);
+/// By the end of the group's time.
+pub(crate) const GROUP_OF_ORGANISER: Table<(UserId, (Instant, GroupId)), GroupId> =
+    Table::new(0xd6);
 pub(crate) const GROUP: Table<GroupId, Group> = Table::new(0x27);
 pub(crate) const SERIES: Table<SeriesId, Series> = Table::new(0x28);
 pub(crate) const WAIT: Table<WaitId, Wait> = Table::new(0x2c);
@@ -228,6 +246,7 @@ parts! {
     LocalDate: |it| &it.days_since_epoch().to_be_bytes();
     Instant: |it| &it.as_ms().to_be_bytes();
     u16: |it| &it.to_be_bytes();
+    u64: |it| &it.to_be_bytes();
     UtcDay: |it| &it.number().to_be_bytes();
     TokenHash: |it| it.expose();
     ImageId: |it| &it.0;

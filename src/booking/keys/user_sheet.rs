@@ -109,6 +109,43 @@ pub(crate) fn of_kind_from_day(
     stays
 }
 
+/// The stays of one kind that start on `first` or beyond it in the direction of `order`. Sheets are read as stays are taken.
+pub(crate) fn by_start(
+    store: &dyn Store,
+    user: UserId,
+    kind: DeskKind,
+    first: UtcDay,
+    order: Order,
+) -> impl Iterator<Item = Stay> {
+    const PAGE_SHEETS: usize = 32;
+    let prefix = super::key(first_byte(kind), &[&user.number().to_be_bytes()]);
+    let (mut low, mut high) = (prefix.to_vec(), super::after(&prefix));
+    match order {
+        Order::Ascending => low = key(user, kind, first).to_vec(),
+        Order::Descending => high = super::after(&key(user, kind, first)),
+    }
+    let pages = std::iter::from_fn(move || {
+        let pairs = store.scan(&low, &high, order, PAGE_SHEETS);
+        let (last, _) = pairs.last()?;
+        match order {
+            Order::Ascending => low = [last, &[0][..]].concat(),
+            Order::Descending => high.clone_from(last),
+        }
+        Some(pairs)
+    });
+    pages.flatten().flat_map(move |(own, value)| {
+        // A stay across midnight counts on its first sheet.
+        let starts_here =
+            |stay: &Stay| key(user, kind, stay.interval.starts().day())[..] == own[..];
+        let sheet = super::read_sheet(&own, value);
+        let mut stays = Vec::from_iter(sheet.lines().filter(starts_here));
+        if order == Order::Descending {
+            stays.reverse();
+        }
+        stays
+    })
+}
+
 /// Enters a booking on every day it touches.
 ///
 /// # Panics

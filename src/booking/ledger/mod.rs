@@ -14,7 +14,9 @@ use crate::{
     bookings::waitlist::Wanted,
     codec,
     command::Actor,
-    ids::{BlockId, BookingId, DeskId, DeviceId, HallId, SpaceId, UserId, VisitorId, WaitId},
+    ids::{
+        BlockId, BookingId, DeskId, DeviceId, GroupId, HallId, SpaceId, UserId, VisitorId, WaitId,
+    },
     instant::{Instant, Interval},
     mail::Topic,
     named::named,
@@ -336,6 +338,14 @@ pub enum EventKind {
     DeviceUsed {
         device: DeviceId,
     },
+    /// A booking's desk has another label or kind, or has become unavailable at its time, or available again.
+    PlaceChanged {
+        booking: BookingId,
+    },
+    /// The organiser of a group, who has no seat in it, is to be sent an email.
+    OrganiserEmailDue {
+        group: GroupId,
+    },
 }
 
 named! { EventKind:
@@ -380,6 +390,8 @@ named! { EventKind:
     EventKind::DevicePaired { .. } => "device_paired",
     EventKind::DeviceDeleted { .. } => "device_deleted",
     EventKind::DeviceUsed { .. } => "device_used",
+    EventKind::PlaceChanged { .. } => "place_changed",
+    EventKind::OrganiserEmailDue { .. } => "organiser_email_due",
     ;
     EventKind::Identity(what) => what.name(),
     EventKind::Webhook(it) => it.what.name(),
@@ -417,6 +429,8 @@ impl EventKind {
                 | EventKind::DevicePaired { .. }
                 | EventKind::DeviceDeleted { .. }
                 | EventKind::DeviceUsed { .. }
+                | EventKind::PlaceChanged { .. }
+                | EventKind::OrganiserEmailDue { .. }
         )
     }
 
@@ -466,6 +480,8 @@ impl EventKind {
             | EventKind::DevicePaired { .. }
             | EventKind::DeviceDeleted { .. }
             | EventKind::DeviceUsed { .. }
+            | EventKind::PlaceChanged { .. }
+            | EventKind::OrganiserEmailDue { .. }
             | EventKind::ReminderDue { .. } => None,
         }
     }
@@ -493,6 +509,7 @@ impl EventKind {
             | EventKind::DetailsChanged { booking }
             | EventKind::AttendeeEmailDue { booking, .. }
             | EventKind::AttendeeArrived { booking, .. }
+            | EventKind::PlaceChanged { booking }
             | EventKind::ReminderDue { booking, .. } => Some(*booking),
             EventKind::WaitJoined { .. }
             | EventKind::WaitLeft { .. }
@@ -515,6 +532,7 @@ impl EventKind {
             | EventKind::DevicePaired { .. }
             | EventKind::DeviceDeleted { .. }
             | EventKind::DeviceUsed { .. }
+            | EventKind::OrganiserEmailDue { .. }
             | EventKind::Identity(_)
             | EventKind::Webhook(_) => None,
         }

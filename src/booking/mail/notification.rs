@@ -235,7 +235,9 @@ pub fn subject(kind: &EventKind) -> Option<(Topic, Subject)> {
     let of = |topic, booking: &BookingId| Some((topic, Subject::Booking(*booking)));
     match kind {
         EventKind::Booked { booking, .. } => of(Topic::Booked, booking),
-        EventKind::Moved { booking, .. } => of(Topic::Changed, booking),
+        EventKind::Moved { booking, .. } | EventKind::PlaceChanged { booking } => {
+            of(Topic::Changed, booking)
+        }
         EventKind::Cancelled { booking, .. } => of(Topic::Cancelled, booking),
         EventKind::NoShow { booking, .. } => of(Topic::NoShow, booking),
         EventKind::Promoted { booking, .. } => of(Topic::Promoted, booking),

@@ -191,3 +191,15 @@ pub fn signing_keys(store: &dyn Store) -> Vec<SigningKey> {
 pub fn signing_key(store: &dyn Store, id: KeyId) -> Option<SigningKey> {
     keys::SIGNING_KEY.get(store, id)
 }
+
+/// The invitation to register that has this token, whether or not it is still open.
+#[must_use]
+pub fn invite_by_token(store: &dyn Store, hash: TokenHash) -> Option<Invite> {
+    keys::INVITE.get(store, keys::INVITE_BY_HASH.get(store, hash)?)
+}
+
+/// The log index from which an account's failed sign-ins are counted.
+#[must_use]
+pub fn lockout_ended(store: &dyn Store, user: UserId) -> u64 {
+    keys::LOCKOUT_ENDED.get(store, user).unwrap_or(0)
+}

@@ -7,9 +7,10 @@ use crate::{
         group_and_series::{Group, Series},
         info::MAX_OPEN_GUESTS,
     },
-    ids::{BookingId, GroupId, SeriesId, UserId},
+    ids::{BookingId, GroupId, SeriesId, UserId, index_of},
     instant::{Instant, Interval},
     keys,
+    ledger::EventKind,
     spaces::layout::{DeskKind, MAX_DAYS_AHEAD},
     store::Store,
 };
@@ -43,6 +44,25 @@ pub fn booking(store: &dyn Store, id: BookingId) -> Option<Booking> {
 pub fn group(store: &dyn Store, id: GroupId) -> Option<(Group, Vec<Booking>)> {
     let group = keys::GROUP.get(store, id)?;
     Some((group, parts(store, group.bookings())))
+}
+
+/// The time for which a group was booked. Its seats may have moved since.
+#[must_use]
+pub fn group_interval(store: &dyn Store, group: &Group) -> Option<Interval> {
+    let first = group.bookings().next()?;
+    super::events_of_entry(store, index_of(first.number())).find_map(|event| match event.kind {
+        EventKind::Booked {
+            booking, interval, ..
+        } if booking == first => Some(interval),
+        _ => None,
+    })
+}
+
+/// The groups that a user has booked and that have not ended, in order of end.
+#[must_use]
+pub fn groups_of_organiser(store: &dyn Store, user: UserId, now: Instant) -> Vec<GroupId> {
+    let past = (now, GroupId::from_number(u64::MAX));
+    keys::GROUP_OF_ORGANISER.list_of(store, user, Some(past), MAX_PAGE_ITEMS)
 }
 
 /// A series with its bookings, in order of time as it was made.

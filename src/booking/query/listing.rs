@@ -38,7 +38,8 @@ pub struct BookingFilter {
 }
 
 impl BookingFilter {
-    fn takes(&self, booking: &Booking, now: Instant) -> bool {
+    #[must_use]
+    pub fn takes(&self, booking: &Booking, now: Instant) -> bool {
         self.space.is_none_or(|space| booking.space == space)
             && self.hall.is_none_or(|hall| booking.hall == hall)
             && self.desk.is_none_or(|desk| booking.desk == desk)

@@ -9,6 +9,7 @@ mod bookings;
 mod details;
 mod events;
 mod feeds;
+mod history;
 mod listing;
 mod mail;
 pub(crate) mod meetings;
@@ -23,19 +24,22 @@ mod waitlist;
 mod webhooks;
 
 pub use accounts::{
-    api_token, api_tokens_of_user, copied_invitations, credential, invites, invites_about,
-    one_time_token, one_time_tokens_of_user, requested_email, second_factor, session,
-    session_by_token, sessions_of_user, signing_key, signing_keys, token_owner, user,
-    user_by_email, users,
+    api_token, api_tokens_of_user, copied_invitations, credential, invite_by_token, invites,
+    invites_about, lockout_ended, one_time_token, one_time_tokens_of_user, requested_email,
+    second_factor, session, session_by_token, sessions_of_user, signing_key, signing_keys,
+    token_owner, user, user_by_email, users,
 };
 pub use audit::{AuditFilter, MAX_WALKED, Place, audit, last_record_upto, walk};
-pub use bookings::{booking, bookings_of_user, group, series, stays};
+pub use bookings::{
+    booking, bookings_of_user, group, group_interval, groups_of_organiser, series, stays,
+};
 pub use details::{BookingDetails, Reader, booking_details};
 pub use events::{
     Changes, changes_of, event_of_email, event_of_message, event_of_wait, events_of_entry, head,
     ledger, ledger_before,
 };
 pub use feeds::{blocks_of_desk, bookings_within, changed_at, feed, feed_by_token};
+pub use history::{history, is_history_indexed};
 pub use listing::{
     BookingFilter, StartCursor, UserCursor, UserFilter, bookings_by_start, bookings_newest,
     users_filtered,
@@ -56,10 +60,10 @@ pub use people::{Presence, people};
 pub use public::PublicStore;
 pub use spaces::{
     BlockCursor, Surroundings, alternatives, block, blocked, blocks, blocks_by_end, desk,
-    desk_blocked, desk_code, desk_occupied, desks_of_hall, desks_of_space, free_desks_changed_at,
-    hall, halls, layouts_changed_at, names_digest, number_of_desks, occupied, occupied_among,
-    questions_at, space, space_at_desk, space_by_id_or_slug, space_id, spaces, spaces_in_use,
-    zone_rules, zone_rules_of_space,
+    desk_blocked, desk_code, desk_occupied, desks_of_hall, desks_of_space, former_layouts,
+    free_desks_changed_at, hall, halls, is_renamed_since, layouts_changed_at, names_digest,
+    number_of_desks, occupied, occupied_among, questions_at, review, reviews, space, space_at_desk,
+    space_by_id_or_slug, space_id, spaces, spaces_in_use, zone_rules, zone_rules_of_space,
 };
 pub(crate) use sso::vouched_address;
 pub use sso::{

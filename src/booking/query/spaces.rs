@@ -9,10 +9,12 @@ use std::sync::Arc;
 
 use crate::{
     bookings::desk_code::DeskCode,
+    bookings::{booking::Booking, review},
     ids::{BlockId, DeskId, HallId, SpaceId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
     keys,
     meetings::question::Question,
+    spaces::former::FormerLayout,
     spaces::{
         block::Block,
         layout::{Desk, Hall, Space, ZoneRules, digest_of_names},
@@ -346,3 +348,27 @@ fn distance_squared(a: &Desk, b: &Desk) -> u64 {
 
 /// A place in the order of blocks by their end.
 pub type BlockCursor = (Instant, BlockId);
+
+/// The former states of a space's layout, in the order in which they ended.
+#[must_use]
+pub fn former_layouts(store: &dyn Store, space: SpaceId) -> Vec<FormerLayout> {
+    keys::FORMER_LAYOUT.all_of(store, space)
+}
+
+/// The unfinished review of a space.
+#[must_use]
+pub fn review(store: &dyn Store, space: SpaceId) -> Option<review::Progress> {
+    keys::REVIEW.get(store, space)
+}
+
+/// The unfinished reviews, in order of space.
+#[must_use]
+pub fn reviews(store: &dyn Store, limit: usize) -> Vec<review::Progress> {
+    keys::REVIEW.list(store, None, limit)
+}
+
+/// Whether a booking's desk has got another label or kind since the booking last changed.
+#[must_use]
+pub fn is_renamed_since(store: &dyn Store, booking: &Booking) -> bool {
+    keys::RENAMED_DESK.get(store, booking.desk) > Some(booking.index)
+}

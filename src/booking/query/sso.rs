@@ -119,7 +119,12 @@ pub fn sso_account(
         });
     }
     let mut invites = keys::INVITE.list(store, None, MAX_INVITES).into_iter();
-    let invite = invites.rfind(|invite| invite.email.is_some() && invite.admits(&email, now));
+    let held = assertion
+        .invite
+        .0
+        .and_then(|hash| super::invite_by_token(store, hash));
+    let invite = (held.filter(|invite| invite.admits(&email, now)))
+        .or_else(|| invites.rfind(|invite| invite.email.is_some() && invite.admits(&email, now)));
     if invite.is_none() && !settings.create_accounts {
         return Err(Denial::NoAccount);
     }

@@ -4,6 +4,7 @@ pub mod block;
 pub mod calendar;
 pub mod desk;
 pub mod desk_kind;
+pub mod former;
 pub mod layout;
 pub mod recount;
 pub mod removal;

@@ -35,7 +35,8 @@ impl Entry<'_> {
                 role,
                 hash,
                 ttl_ms,
-            } => self.create_invite(email, role, hash, ttl_ms),
+                emailed,
+            } => self.create_invite(email, role, hash, ttl_ms, emailed),
             AccessCommand::DeleteInvite { invite } => self.delete_invite(invite),
             AccessCommand::CreateApiToken {
                 user,

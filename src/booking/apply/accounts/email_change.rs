@@ -70,13 +70,12 @@ impl Entry<'_> {
             keys::USER_BY_EMAIL.delete(self.store, &old);
             self.forget_invitations_of(&old);
         }
-        self.forget_emails_to(user.id);
         // A member whose address was mistyped can be invited again.
         if keys::INVITED.contains(self.store, user.id)
             && crate::imports::needs_invitation(self.store, user)
         {
             keys::INVITED.remove(self.store, user.id);
         }
-        self.note(Identity::EmailChanged { user: user.id });
+        self.secure(Identity::EmailChanged { user: user.id }, None);
     }
 }

@@ -79,8 +79,7 @@ impl Entry<'_> {
         let user = user.or_else(|_| self.owner(token, Purpose::Invitation))?;
         self.forget_email(user, Purpose::PasswordReset);
         self.set_password(user, password_hash);
-        self.note(Identity::PasswordReset { user });
-        self.revoke_unproven_access(user);
+        self.secure(Identity::PasswordReset { user }, None);
         if format::changes_addresses(self.stamp.format) {
             self.unlink_former_addresses(user);
         }
@@ -96,34 +95,6 @@ impl Entry<'_> {
                 self.forget_identity(user, &identity);
                 self.note(Identity::Unlinked { user });
             }
-        }
-    }
-
-    /// Closes all sessions, and revokes the credentials that were created before the address was verified, because another
-    /// person may have registered it.
-    pub(super) fn revoke_unproven_access(&mut self, user: UserId) {
-        self.drop_sessions_of(user, None);
-        let proven = keys::USER
-            .get(self.store, user)
-            .and_then(|user| user.email_verified_at);
-        let is_older = |made: Instant| proven.is_none_or(|proven| made < proven);
-        for token in self.api_tokens(user) {
-            if is_older(token.created_at) {
-                self.drop_api_token(&token);
-            }
-        }
-        let factor = keys::SECOND_FACTOR.get(self.store, user);
-        if proven.is_none()
-            && factor.is_some_and(|it| it.confirmed_at.is_some() && it.is_owners.0.is_none())
-        {
-            keys::SECOND_FACTOR.delete(self.store, user);
-            self.note(Identity::SecondFactorOff { user });
-        }
-        if keys::FEED
-            .get(self.store, user)
-            .is_some_and(|feed| is_older(feed.created_at))
-        {
-            self.drop_feed(user);
         }
     }
 

@@ -9,7 +9,7 @@ use crate::{
     apply::{Entry, check_unknown, full},
     authorization::admission,
     command::Actor,
-    format,
+    format::{self, Added},
     ids::{InviteId, UserId},
     instant::DAY_MS,
     keys,
@@ -28,6 +28,7 @@ impl Entry<'_> {
         role: Role,
         hash: TokenHash,
         ttl_ms: u64,
+        emailed: Added<9, ()>,
     ) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         self.check_role(role)?;
@@ -54,6 +55,7 @@ impl Entry<'_> {
         let invite = Invite {
             id: InviteId::assigned(self.stamp.index, self.ordinal()),
             token_hash: hash,
+            emailed: Added(emailed.0.filter(|()| email.is_some())),
             email,
             role,
             created_by,

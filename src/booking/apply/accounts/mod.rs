@@ -13,6 +13,7 @@ mod providers;
 mod reply_sweep;
 mod rotation;
 mod second_factor;
+mod security;
 mod sessions;
 mod users;
 

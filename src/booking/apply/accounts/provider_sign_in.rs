@@ -5,6 +5,7 @@ use crate::{
     accounts::{
         account::{Role, User},
         identity::Identity,
+        security::SecurityEvent,
         sso::{
             Assertion, LinkedIdentity, MAX_IDENTITIES, MAX_SUBJECT_BYTES, Provider, ProviderSignIn,
         },
@@ -94,7 +95,7 @@ impl Entry<'_> {
             keys::CREDENTIAL.delete(self.store, user);
             self.note(Identity::PasswordRemoved { user });
         }
-        self.revoke_unproven_access(user);
+        self.end_credentials(user, SecurityEvent::PasswordRemoved, None);
         // A second factor that was set up and not confirmed is known to the same person.
         keys::SECOND_FACTOR.delete(self.store, user);
     }
@@ -179,7 +180,7 @@ impl Entry<'_> {
                 self.withdraw_access_made_by(id);
             }
             user.role = role;
-            self.note(Identity::RoleSet { user: id, role });
+            self.secure(Identity::RoleSet { user: id, role }, None);
         }
         if let Some(plan) = assertion.plan
             && plan.is_none_or(|plan| self.membership_plan(plan).is_ok())

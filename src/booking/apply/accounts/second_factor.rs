@@ -64,14 +64,14 @@ impl Entry<'_> {
             ..used.ok_or(Refusal::CodeRejected)?
         };
         keys::SECOND_FACTOR.put(self.store, user, &factor);
-        self.note(Identity::SecondFactorOn { user });
+        self.secure(Identity::SecondFactorOn { user }, None);
         Ok(Outcome::SecondFactor { made })
     }
 
     pub(in crate::apply) fn remove_second_factor(
         &mut self,
         user: UserId,
-        session: Option<SessionId>,
+        session_id: Option<SessionId>,
     ) -> Result<Outcome, Refusal> {
         self.account(user)?;
         let is_fresh = |session: Session| {
@@ -79,7 +79,7 @@ impl Entry<'_> {
                 && session.expires_at > self.now()
                 && self.now().ms_since(session.created_at) <= FRESH_SIGN_IN_MS
         };
-        let session = session.and_then(|id| keys::SESSION.get(self.store, id));
+        let session = session_id.and_then(|id| keys::SESSION.get(self.store, id));
         if self.actor == Actor::Member(user) && !session.is_some_and(is_fresh) {
             return Err(Refusal::SignInTooOld);
         }
@@ -87,7 +87,7 @@ impl Entry<'_> {
         let factor = factor.ok_or(Refusal::NotFound(Kind::SecondFactor))?;
         keys::SECOND_FACTOR.delete(self.store, user);
         if factor.confirmed_at.is_some() {
-            self.note(Identity::SecondFactorOff { user });
+            self.secure(Identity::SecondFactorOff { user }, session_id);
         }
         Ok(Outcome::Done)
     }

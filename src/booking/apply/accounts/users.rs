@@ -37,10 +37,14 @@ impl Entry<'_> {
         self.check_email_is_free(&email)?;
         let user = self.create_user(email, display_name, invite.as_ref());
         self.set_password(user.id, password_hash);
-        if let Some(invite) = invite {
-            self.use_up(invite, user.id);
+        let Some(invite) = invite else {
+            return Ok(Outcome::User(user));
+        };
+        if invite.emailed.0.is_some() {
+            self.mark_verified(user.id);
         }
-        Ok(Outcome::User(user))
+        self.use_up(invite, user.id);
+        Ok(Outcome::User(self.account(user.id)?))
     }
 
     /// Creates an account without a password, for an address that is not taken.
@@ -125,8 +129,7 @@ impl Entry<'_> {
         let old = keys::CREDENTIAL.get(self.store, id);
         check_version(expected_credential, old.map_or(0, |old| old.version))?;
         self.set_password(id, password_hash);
-        self.note(Identity::PasswordChanged { user: id });
-        self.drop_sessions_of(id, keep_session);
+        self.secure(Identity::PasswordChanged { user: id }, keep_session);
         Ok(Outcome::Done)
     }
 
@@ -204,13 +207,11 @@ impl Entry<'_> {
             self.save_user(&mut user);
         }
         if gets_role {
-            self.note(Identity::RoleSet { user: id, role });
+            self.secure(Identity::RoleSet { user: id, role }, None);
         }
         match status {
             UserStatus::Disabled if gets_status => {
-                self.note(Identity::Suspended { user: id });
-                self.drop_sessions_of(id, None);
-                self.drop_api_tokens_of(id);
+                self.secure(Identity::Suspended { user: id }, None);
                 self.leave_all_lists(id);
                 self.cancel_guests_of(id);
                 if let Some(team) = user.team()
@@ -219,7 +220,7 @@ impl Entry<'_> {
                     self.withdraw_team_invitations_by(id, team);
                 }
             }
-            _ if gets_status => self.note(Identity::Admitted { user: id }),
+            _ if gets_status => self.secure(Identity::Admitted { user: id }, None),
             _ => {}
         }
         if could_invite && !user.is_admin() {
@@ -272,6 +273,9 @@ impl Entry<'_> {
         }
         keys::CREDENTIAL.delete(self.store, user.id);
         keys::INVITED.remove(self.store, user.id);
+        if format::ends_links_and_lockouts(self.stamp.format) {
+            keys::LOCKOUT_ENDED.delete(self.store, user.id);
+        }
         keys::SECOND_FACTOR.delete(self.store, user.id);
         self.drop_sessions_of(user.id, None);
         self.forget_feed(user.id);

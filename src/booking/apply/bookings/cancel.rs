@@ -29,8 +29,10 @@ impl Entry<'_> {
             return Ok(Outcome::Booking(booking));
         }
         check_version(expected_version, booking.version)?;
-        if !may_decline(self.view(), self.actor, &booking) {
-            self.may_cancel(authority, &booking)?;
+        if let Err(refusal) = self.may_cancel(authority, &booking)
+            && !may_decline(self.view(), self.actor, &booking)
+        {
+            return Err(refusal);
         }
         Ok(Outcome::Booking(self.cancel_as(
             booking,

@@ -173,6 +173,11 @@ impl Entry<'_> {
             }
             self.keep_check_in(&old, &mut new);
         }
+        // A booking that only shrinks is excused from the rules that would tell whether it can be used.
+        if only_shrinks && old.unavailable.0.is_some() {
+            (new.unavailable, new.check_in) = (old.unavailable, old.check_in);
+            self.begin_review(old.space);
+        }
         if admitted.needs_approval && !old.is_pending() {
             new.approval = Added(Some(Approval::PendingAgain));
             (new.checked_in_at, new.check_in) = (None, admitted.check_in);
@@ -219,6 +224,7 @@ impl Admitted {
             kind: self.desk.kind,
             local: self.placement.local,
             check_in: self.check_in,
+            unavailable: Added(None),
             ..booking.clone()
         }
     }

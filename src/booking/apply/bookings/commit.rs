@@ -41,6 +41,7 @@ impl Entry<'_> {
             keys::BOOKING_OF_USER.insert_new(self.store, (booking.user, booking.id));
         }
         self.occupy(booking);
+        self.update_history(None, Some(booking));
         self.count(booking);
         self.totals().bookings += 1;
         if has_event {
@@ -68,6 +69,7 @@ impl Entry<'_> {
         if !old.is_pending() || old.space != new.space {
             self.note_request(new);
         }
+        self.update_history(Some(old), Some(new));
         self.recount(old, new);
         self.mark_change_unsettled(old, new);
         new.version += 1;
@@ -81,6 +83,14 @@ impl Entry<'_> {
     pub(in crate::apply) fn commit_version(&mut self, mut booking: Booking) {
         booking.version += 1;
         keys::BOOKING.save(self.store, &booking);
+        if format::reports_every_change(self.stamp.format) {
+            self.record(
+                booking.space,
+                EventKind::DetailsChanged {
+                    booking: booking.id,
+                },
+            );
+        }
     }
 
     /// Separates a booking from its user.
@@ -89,6 +99,7 @@ impl Entry<'_> {
             self.remove_from_user(booking);
         }
         self.freeze_charges(booking);
+        self.update_history(Some(booking), None);
         keys::BOOKING_OF_USER.remove(self.store, (booking.user, booking.id));
         booking.user = UserId::NOBODY;
         self.commit_version(booking.clone());

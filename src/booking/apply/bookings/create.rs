@@ -114,6 +114,7 @@ impl Entry<'_> {
             info: Added(draft.info.is_some().then_some(())),
             accepted: Added(None),
             approval: Added(admitted.needs_approval.then_some(Approval::Pending)),
+            unavailable: Added(None),
         };
         self.commit_new(&booking, !policy.is_history);
         self.note_request(&booking);

@@ -4,6 +4,8 @@ mod cancel;
 mod change;
 mod commit;
 mod create;
+mod history;
+mod review;
 
 pub(super) use change::{Destination, Details, Patch};
 pub(super) use create::Draft;

@@ -3,10 +3,19 @@
 //! A booking can break a rule that came after it, or that an import does not ask. Its user may still shorten it, and may change it in
 //! any way that breaks the rule no further.
 
-use super::{Case, Rule};
+use super::{Case, Rule, cancel_notice_minutes};
 use crate::{
-    View, bookings::booking::Booking, command::Actor, format, ids::DeskId, instant::Interval, keys,
+    View,
+    bookings::{booking::Booking, waitlist::HOLD_MS},
+    command::Actor,
+    format,
+    ids::{DeskId, index_of},
+    instant::{Interval, MINUTE_MS},
+    keys,
+    ledger::EventKind,
+    query,
     spaces::layout::Rules,
+    store::Store,
 };
 
 /// Whether a booking that moves to this desk and interval only gives time back.
@@ -14,12 +23,15 @@ pub(crate) fn only_shrinks(booking: &Booking, desk: DeskId, interval: Interval) 
     booking.desk == desk && booking.interval.covers(interval)
 }
 
-/// Whether this is the caller's seat in somebody else's group, which they can still decline. They never asked for it, so neither the
-/// cancellation deadline nor its start binds them until they check in or change it. Where nobody checks in, the right ends with the first
-/// slot, or a seat could be used all day and then given back.
+/// Whether the caller can still decline a booking that they did not choose as it is: a seat in somebody else's group, a desk that the
+/// waitlist gave too late to cancel, or one that has become unavailable. Neither the cancellation deadline nor its start binds them until
+/// they check in. Where nobody checks in, the right ends with the first slot, or a desk could be used all day and then given back.
 #[must_use]
 pub fn may_decline(View { store, now, format }: View<'_>, actor: Actor, booking: &Booking) -> bool {
-    let group = || keys::GROUP.get(store, booking.group?);
+    let is_seat = || {
+        let group = booking.group.and_then(|id| keys::GROUP.get(store, id));
+        booking.accepted.0.is_none() && group.is_some_and(|it| it.organiser != booking.user)
+    };
     let parts = if booking.check_in.is_some() {
         1
     } else {
@@ -29,9 +41,20 @@ pub fn may_decline(View { store, now, format }: View<'_>, actor: Actor, booking:
         && actor == Actor::Member(booking.user)
         && booking.is_active()
         && booking.checked_in_at.is_none()
-        && booking.accepted.0.is_none()
         && now.ms_since(booking.interval.starts()) < booking.interval.length_ms() / parts
-        && group().is_some_and(|group| group.organiser != booking.user)
+        && (booking.unavailable.0.is_some()
+            || is_seat()
+            || format::lets_late_promotions_be_declined(format)
+                && was_promoted_late(store, booking))
+}
+
+/// Whether the waitlist made a booking so late that its user had less than the time of a hold to cancel it, and it is unchanged.
+fn was_promoted_late(store: &dyn Store, booking: &Booking) -> bool {
+    let notice_ms = u64::from(cancel_notice_minutes(store, booking)) * MINUTE_MS;
+    booking.version == 1 && booking.interval.starts().ms_since(booking.created_at) < notice_ms + HOLD_MS
+        && query::events_of_entry(store, index_of(booking.id.number())).any(
+            |event| matches!(event.kind, EventKind::Promoted { booking: id, .. } if id == booking.id),
+        )
 }
 
 impl<'a> Case<'a> {

@@ -56,7 +56,7 @@ pub(crate) const MIN_BOOKING_MS: u64 = 10 * MINUTE_MS;
 /// The longest booking in a week without a clock change, in milliseconds.
 const WEEK_MS: u64 = 7 * DAY_MS;
 /// The longest booking, in milliseconds: a week in which the clocks go back. It bounds the number of sheets that a booking touches.
-const MAX_BOOKING_MS: u64 = WEEK_MS + HOUR_MS;
+pub(crate) const MAX_BOOKING_MS: u64 = WEEK_MS + HOUR_MS;
 /// The most UTC days that a booking touches: seven whole ones, and a part of one on each side.
 pub(crate) const MAX_DAYS_TOUCHED: usize = 9;
 /// The longest local week, in milliseconds: seven days, and one for changes of the clock.
@@ -339,21 +339,28 @@ pub(crate) fn may_give_up(
     booking: &Booking,
     now: Instant,
 ) -> Result<(), Refusal> {
-    if booking.hold.is_some() || booking.approval.0 == Some(Approval::Pending) {
-        // It is not certain yet, and others may be waiting.
-        return Ok(());
+    let minutes = cancel_notice_minutes(store, booking);
+    let left_ms = booking.interval.starts().ms_since(now);
+    if left_ms < u64::from(minutes) * MINUTE_MS {
+        return Err(Refusal::TooLateToCancel { minutes });
+    }
+    Ok(())
+}
+
+/// How long before its start a booking's user must give it up.
+#[must_use]
+pub fn cancel_notice_minutes(store: &dyn Store, booking: &Booking) -> u32 {
+    // It is not certain yet, and others may be waiting.
+    let is_open = booking.hold.is_some() || booking.approval.0 == Some(Approval::Pending);
+    if is_open || booking.unavailable.0.is_some() {
+        return 0;
     }
     let desk = keys::DESK
         .get(store, booking.desk)
         .expect("a booked desk is never deleted");
     let space =
         keys::space::get_shared(store, booking.space).expect("a booked space is never deleted");
-    let minutes = keys::zone_rules::limits_of_desk(store, &space, &desk).cancel_notice_minutes;
-    let left_ms = booking.interval.starts().ms_since(now);
-    if left_ms < u64::from(minutes) * MINUTE_MS {
-        return Err(Refusal::TooLateToCancel { minutes });
-    }
-    Ok(())
+    keys::zone_rules::limits_of_desk(store, &space, &desk).cancel_notice_minutes
 }
 
 impl<'a> Case<'a> {

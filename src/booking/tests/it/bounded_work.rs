@@ -200,6 +200,7 @@ fn invitations_free_their_slot_a_month_after_they_end() {
             email: None,
             role: Role::Member,
             ttl_ms: DAY_MS,
+            emailed: Default::default(),
         };
         world.submit(Actor::Operator, create.into()).result
     };

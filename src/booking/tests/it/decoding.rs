@@ -144,6 +144,7 @@ fn a_booking() -> impl Strategy<Value = Booking> {
                 guest: Default::default(),
                 info: Default::default(),
                 accepted: Default::default(),
+                unavailable: Default::default(),
                 id: BookingId::from_number(ids[0]),
                 user: UserId::from_number(ids[1]),
                 space: SpaceId::from_number(ids[2]),

@@ -64,6 +64,7 @@ fn invitations_are_listed_for_creator_recipient_and_user() {
             email: email.map(|email| email.parse().unwrap()),
             role: Role::Member,
             ttl_ms: DAY_MS,
+            emailed: Default::default(),
         };
         world.must(actor, create.into());
     };

@@ -229,6 +229,7 @@ fn block(
         space,
         block: draft,
         cancel_bookings: true,
+        notice: Default::default(),
     };
     world.submit(Actor::Operator, command).result
 }

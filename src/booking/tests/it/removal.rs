@@ -74,6 +74,7 @@ fn block(world: &mut World, space: SpaceId, desks: &[DeskId], interval: Interval
             space,
             block,
             cancel_bookings: false,
+            notice: Default::default(),
         },
     )
 }

@@ -37,6 +37,7 @@ fn time_reset_caps_lifetimes_from_the_future() {
             role: Role::Member,
             hash: TokenHash::new([9; 32]),
             ttl_ms: DAY_MS,
+            emailed: Default::default(),
         })
     };
     let made = world.submit_as(Actor::Operator, key, b"", invite()).result;
@@ -84,6 +85,7 @@ fn time_reset_caps_token_access_from_a_future_sign_in() {
             plan: None,
             signed_in_as: None,
             team: Default::default(),
+            invite: Default::default(),
         },
         other_admin: None,
         refresh_token_hash: TokenHash::new([1; 32]),

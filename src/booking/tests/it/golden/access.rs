@@ -33,6 +33,7 @@ pub(crate) fn commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
         role: Role::FrontDesk(SpaceId::from_number(0x3_0000)),
         hash,
         ttl_ms: 86_400_000,
+        emailed: Default::default(),
     };
     let token = |hash| AccessCommand::CreateApiToken {
         user,

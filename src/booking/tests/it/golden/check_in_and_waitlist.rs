@@ -78,6 +78,7 @@ fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
             reason: None,
         },
         cancel_bookings: false,
+        notice: Default::default(),
     };
     let placements = |hour: u64| ZonePlacements {
         space: place(hour),

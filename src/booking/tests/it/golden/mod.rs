@@ -19,6 +19,7 @@ mod meetings;
 mod memberships;
 mod people;
 mod privacy_and_removal;
+mod reviews;
 mod rooms;
 mod running;
 pub(crate) mod sso;
@@ -289,6 +290,7 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
                 space,
                 block: block(3),
                 cancel_bookings: false,
+                notice: Default::default(),
             },
         ),
         (
@@ -298,6 +300,7 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
                 space,
                 block: block(4),
                 cancel_bookings: true,
+                notice: Default::default(),
             },
         ),
         (

@@ -73,6 +73,7 @@ fn single_sign_on_keeps_its_bytes() {
         plan: Some(None),
         signed_in_as: Some(user),
         team: Default::default(),
+        invite: Default::default(),
     };
     let sign_in = ProviderSignIn {
         assertion,

@@ -481,6 +481,7 @@ impl Pair {
                 reason: None,
             },
             cancel_bookings,
+            notice: Default::default(),
         };
         let bytes = self.envelope(Actor::Operator, command);
         let answer = self.apply(&bytes).map(|outcome| match outcome {

@@ -238,6 +238,7 @@ impl Model {
             guest: Default::default(),
             info: Default::default(),
             accepted: Default::default(),
+            unavailable: Default::default(),
             approval: Default::default(),
         }
     }

@@ -87,6 +87,8 @@ struct Model {
     desks: Vec<DeskId>,
     bookings: Vec<Sits>,
     waits: Vec<Waits>,
+    /// The unchanged bookings that the waitlist made just before their start.
+    late: Vec<Sits>,
     /// How many were promoted.
     promoted: usize,
 }
@@ -139,7 +141,8 @@ impl Model {
     }
 
     fn cancel(&mut self, booking: Sits) -> bool {
-        if booking.interval.starts() <= self.now {
+        let grace_ms = u64::from(self.late.contains(&booking)) * 60 * MINUTE_MS;
+        if booking.interval.starts().plus_ms(grace_ms) <= self.now {
             return false;
         }
         self.end(booking);
@@ -150,6 +153,7 @@ impl Model {
     /// Ends a booking, and what waits for its confirmation.
     fn end(&mut self, booking: Sits) {
         self.bookings.retain(|it| *it != booking);
+        self.late.retain(|it| *it != booking);
         let is_for = |wait: &Waits| {
             let same = (wait.user, wait.interval) == (booking.user, booking.interval);
             same && wait.held.is_some() && booking.until.is_some()
@@ -320,6 +324,9 @@ impl Model {
             self.waits[at].held = until;
         } else {
             self.waits.remove(at);
+            if interval.starts().ms_since(self.now) < HOLD_MS {
+                self.late.extend(self.bookings.last());
+            }
         }
         self.promoted += 1;
     }
@@ -357,6 +364,7 @@ impl Pair {
             desks,
             bookings: Vec::new(),
             waits: Vec::new(),
+            late: Vec::new(),
             promoted: 0,
         };
         Pair {

@@ -130,6 +130,7 @@ fn texts() -> World {
             reason: PLACEHOLDER.parse().ok(),
         },
         cancel_bookings: false,
+        notice: Default::default(),
     });
     try_texts(&mut world, Notice::MAX_CHARS, |n| Command::BulkCancel {
         space,

@@ -8,6 +8,7 @@ use mesto_booking::{
         sso::{Assertion, ProviderSignIn, SsoCommand},
     },
     acme::{Account, AcmeRecord, Attempt, Certificate, Challenge, PrivateKey},
+    bookings::review::{self, Finding, Unavailable},
     branding::{
         BrandingChange, Color,
         image::{ImageFormat, ImageId, ImageInfo, ImageOwner, ImagePart, PENDING_MS},
@@ -38,7 +39,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 12] {
+pub(super) fn worlds() -> [(String, World); 13] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -52,6 +53,7 @@ pub(super) fn worlds() -> [(String, World); 12] {
         ("single sign-on", single_sign_on()),
         ("configuration, undo and recount", undo_and_recount()),
         ("the front desk's undo and a new address", front_desk()),
+        ("a review and the index of history", review()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }
@@ -416,6 +418,7 @@ fn single_sign_on() -> World {
                 plan: None,
                 signed_in_as: None,
                 team: Default::default(),
+                invite: Default::default(),
             },
             other_admin: None,
             refresh_token_hash: TokenHash::new([number; 32]),
@@ -484,5 +487,27 @@ fn front_desk() -> World {
     world.must(Actor::Member(anna), request.into());
     let token = TokenHash::new([9; 32]);
     world.must(Actor::System, AccessCommand::VerifyEmail { token }.into());
+    world
+}
+
+fn review() -> World {
+    let (mut world, desks, anna) = office(None);
+    let (since, desk, interval) = (Since, desks[0], hour(2, 10));
+    let booking = world.book(anna, desk, interval);
+    world.must(Actor::System, Command::IndexHistory { since });
+    let active = false;
+    world.must(Actor::Operator, Command::SetDeskActive { desk, active });
+    let space = query::desk(&world.store, desk).unwrap().space;
+    let step = review::Step {
+        from: query::review(&world.store, space).unwrap(),
+        reached: None,
+        findings: vec![Finding {
+            booking,
+            desk,
+            interval,
+            unavailable: Some(Unavailable::OutOfService),
+        }],
+    };
+    world.must(Actor::System, Command::ReviewBookings { since, step });
     world
 }

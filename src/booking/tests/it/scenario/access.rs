@@ -39,6 +39,7 @@ impl Story {
                     role: self.role(line.options.get("role").unwrap_or(&"member"), line),
                     hash: hash(token),
                     ttl_ms: line.number("days").unwrap_or(7) * DAY_MS,
+                    emailed: Default::default(),
                 },
             ),
             [who, "uninvites", invite] => (

@@ -270,6 +270,7 @@ fn conflicts_fit_the_store(character: &str, with_reason: usize) {
             space,
             block: draft,
             cancel_bookings: false,
+            notice: Default::default(),
         },
     );
     let reasons = |world: &mut World, command| match world.submit(anna, command).result {

@@ -89,6 +89,7 @@ impl Story {
                         reason: (!reason.is_empty()).then(|| reason.join(" ").parse().unwrap()),
                     },
                     cancel_bookings: line.options.get("cancel").is_some_and(|it| *it == "yes"),
+                    notice: Default::default(),
                 },
             ),
             [who, "unblocks", block] => (

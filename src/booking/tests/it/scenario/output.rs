@@ -134,6 +134,8 @@ impl Story {
                 kind @ (EventKind::GuestEmailDue { .. }
                 | EventKind::TitleChanged { .. }
                 | EventKind::CheckInUndone { .. }
+                | EventKind::PlaceChanged { .. }
+                | EventKind::OrganiserEmailDue { .. }
                 | EventKind::ApprovalRequested { .. }
                 | EventKind::Approved { .. }
                 | EventKind::Declined { .. }

@@ -1,0 +1,112 @@
+//! The table of an account's security: for each event, which credentials end and who is told.
+
+use super::{identity::Identity, token::Purpose};
+use crate::{
+    command::Actor,
+    ids::UserId,
+    ledger::{Event, EventKind},
+};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SecurityEvent {
+    /// By the member, who knew the old one.
+    PasswordChanged,
+    PasswordSetByStaff,
+    /// With an emailed link.
+    PasswordReset,
+    /// The address's owner has taken over an unverified account, through an identity provider or staff.
+    PasswordRemoved,
+    AddressChanged,
+    SecondFactorOn,
+    SecondFactorOff,
+    SecondFactorRemovedByStaff,
+    RoleChanged,
+    Suspended,
+    Readmitted,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ends {
+    Never,
+    /// If it was made before the address was verified, because somebody else may have registered the address.
+    IfUnproven,
+    Always,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Told {
+    Nobody,
+    Member,
+    /// The ledger holds no address, so the node that serves the request sends this email.
+    FormerAddress,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Effects {
+    /// All but the one in which the member makes the change.
+    pub ends_sessions: bool,
+    pub api_tokens: Ends,
+    pub feed: Ends,
+    pub second_factor: Ends,
+    /// The emailed links that end.
+    pub links: &'static [Purpose],
+    /// Whether failed sign-ins are counted anew.
+    pub ends_lockout: bool,
+    pub told: Told,
+}
+
+impl SecurityEvent {
+    #[must_use]
+    #[rustfmt::skip]
+    pub const fn effects(self) -> Effects {
+        use Ends::{Always, IfUnproven, Never};
+        use Told::{FormerAddress, Member, Nobody};
+        const NONE: &[Purpose] = &[];
+        const ENTRY: &[Purpose] = &[Purpose::PasswordReset, Purpose::EmailChange];
+        const ALL: &[Purpose] = &Purpose::ALL;
+        let (ends_sessions, api_tokens, feed, second_factor, links, ends_lockout, told) = match self {
+            //                                   sessions API tokens  feed        factor      links  lockout told
+            Self::PasswordChanged            => (true,    Never,      Never,      Never,      ENTRY, true,   Member),
+            Self::PasswordSetByStaff         => (true,    Never,      Never,      Never,      ENTRY, true,   Member),
+            Self::PasswordReset              => (true,    IfUnproven, IfUnproven, IfUnproven, ENTRY, true,   Member),
+            Self::PasswordRemoved            => (true,    IfUnproven, IfUnproven, IfUnproven, ENTRY, true,   Member),
+            Self::AddressChanged             => (false,   Never,      Never,      Never,      ALL,   false,  FormerAddress),
+            Self::SecondFactorOn             => (false,   Never,      Never,      Never,      NONE,  false,  Member),
+            Self::SecondFactorOff            => (false,   Never,      Never,      Never,      NONE,  false,  Member),
+            Self::SecondFactorRemovedByStaff => (false,   Never,      Never,      Never,      NONE,  true,   Member),
+            Self::RoleChanged                => (false,   Never,      Never,      Never,      NONE,  false,  Nobody),
+            Self::Suspended                  => (true,    Always,     Never,      Never,      ENTRY, false,  Member),
+            Self::Readmitted                 => (false,   Never,      Never,      Never,      NONE,  true,   Nobody),
+        };
+        Effects { ends_sessions, api_tokens, feed, second_factor, links, ends_lockout, told }
+    }
+
+    /// The security event that a ledger record tells of, and its account.
+    #[must_use]
+    pub fn of(event: &Event) -> Option<(Self, UserId)> {
+        match &event.kind {
+            EventKind::Identity(what) => Self::of_change(what, event.actor),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn of_change(what: &Identity, actor: Actor) -> Option<(Self, UserId)> {
+        let user = what.user()?;
+        let is_own = actor == Actor::Member(user);
+        let event = match what {
+            Identity::PasswordChanged { .. } if is_own => Self::PasswordChanged,
+            Identity::PasswordChanged { .. } => Self::PasswordSetByStaff,
+            Identity::PasswordReset { .. } => Self::PasswordReset,
+            Identity::PasswordRemoved { .. } => Self::PasswordRemoved,
+            Identity::EmailChanged { .. } => Self::AddressChanged,
+            Identity::SecondFactorOn { .. } => Self::SecondFactorOn,
+            Identity::SecondFactorOff { .. } if is_own => Self::SecondFactorOff,
+            Identity::SecondFactorOff { .. } => Self::SecondFactorRemovedByStaff,
+            Identity::RoleSet { .. } => Self::RoleChanged,
+            Identity::Suspended { .. } => Self::Suspended,
+            Identity::Admitted { .. } => Self::Readmitted,
+            _ => return None,
+        };
+        Some((event, user))
+    }
+}

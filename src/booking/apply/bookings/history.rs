@@ -1,0 +1,85 @@
+//! Keeps the indexes of a user's [history](crate::query::history) and groups, and fills them after an upgrade.
+
+use crate::{
+    apply::Entry,
+    bookings::{booking::Booking, group_and_series::Group},
+    format,
+    ids::UserId,
+    instant::Instant,
+    keys,
+    query::{self, StartCursor},
+    reply::{Outcome, Refusal},
+};
+
+/// How many bookings one step indexes.
+const STEP_BOOKINGS: usize = 200;
+
+impl Entry<'_> {
+    /// `None` stands for a booking that did not exist, or has no user any more.
+    pub(super) fn update_history(&mut self, old: Option<&Booking>, new: Option<&Booking>) {
+        let (old, new) = (old.and_then(history_key), new.and_then(history_key));
+        if old == new || !format::indexes_history(self.stamp.format) {
+            return;
+        }
+        if let Some(key) = old {
+            keys::HISTORY.delete(self.store, key);
+        }
+        if let Some(key) = new {
+            keys::HISTORY.put(self.store, key, &key.1);
+        }
+    }
+
+    pub(in crate::apply) fn index_group(&mut self, group: &Group, ends: Instant) {
+        if format::indexes_history(self.stamp.format) && ends > self.now() {
+            keys::GROUP_OF_ORGANISER.put(
+                self.store,
+                (group.organiser, (ends, group.id)),
+                &group.id,
+            );
+        }
+    }
+
+    pub(in crate::apply) fn forget_organiser(&mut self, group: &mut Group) {
+        if format::indexes_history(self.stamp.format)
+            && let Some(interval) = query::group_interval(self.store, group)
+        {
+            let key = (group.organiser, (interval.ends(), group.id));
+            keys::GROUP_OF_ORGANISER.delete(self.store, key);
+        }
+        group.organiser = UserId::NOBODY;
+        keys::GROUP.save(self.store, group);
+    }
+
+    /// Indexes the next bookings. The last step has all spaces reviewed, because older formats marked no booking.
+    pub(in crate::apply) fn index_some_history(&mut self) -> Result<Outcome, Refusal> {
+        self.require_system()?;
+        if query::is_history_indexed(self.store) {
+            return Ok(Outcome::Done);
+        }
+        let done = keys::HISTORY_PROGRESS.get(self.store).flatten();
+        let bookings = keys::BOOKING.list(self.store, done, STEP_BOOKINGS);
+        for booking in &bookings {
+            self.update_history(None, Some(booking));
+            let group = booking.group.and_then(|id| keys::GROUP.get(self.store, id));
+            if let Some(group) = group.filter(|it| it.bookings().next() == Some(booking.id))
+                && let Some(interval) = query::group_interval(self.store, &group)
+            {
+                self.index_group(&group, interval.ends());
+            }
+        }
+        let reached = bookings.get(STEP_BOOKINGS - 1).map(|it| it.id);
+        keys::HISTORY_PROGRESS.put(self.store, &reached);
+        if reached.is_none() {
+            for space in keys::SPACE.all(self.store) {
+                self.begin_review(space.id);
+            }
+        }
+        Ok(Outcome::Done)
+    }
+}
+
+fn history_key(booking: &Booking) -> Option<(UserId, StartCursor)> {
+    let is_on_sheets = booking.is_active() && !booking.is_guest();
+    (!is_on_sheets && !booking.is_anonymous())
+        .then(|| (booking.user, (booking.interval.starts(), booking.id)))
+}

@@ -1,0 +1,92 @@
+//! Begins a [review](crate::bookings::review), and takes its steps.
+
+use crate::{
+    apply::Entry,
+    bookings::{
+        booking::Booking,
+        review::{MAX_STEP_FINDINGS, Progress, Step, Unavailable},
+    },
+    format::{self, Added},
+    ids::SpaceId,
+    keys,
+    ledger::EventKind,
+    mail::Topic,
+    query,
+    reply::{Outcome, Refusal},
+    spaces::{layout::Desk, removal::Target},
+};
+
+impl Entry<'_> {
+    /// Returns whether one is needed, which it is not in a space without upcoming bookings.
+    pub(in crate::apply) fn begin_review(&mut self, space: SpaceId) -> bool {
+        let is_needed = format::reviews_bookings(self.stamp.format)
+            && keys::desk_scan::sheets(self.store, space, None, self.now().day())
+                .next()
+                .is_some();
+        if is_needed {
+            let (edit, done) = (self.stamp.index, None);
+            keys::REVIEW.put(self.store, space, &Progress { space, edit, done });
+        }
+        is_needed
+    }
+
+    /// Begins a review if an edit of a desk can concern its bookings.
+    pub(in crate::apply) fn review_desk(&mut self, old: &Desk, new: &Desk) {
+        let is_renamed = (&old.label, old.kind()) != (&new.label, new.kind());
+        let is_moved = (old.active, old.zone) != (new.active, new.zone);
+        let has_bookings = (is_renamed || is_moved) && self.begin_review(new.space);
+        if is_renamed && has_bookings {
+            keys::RENAMED_DESK.put(self.store, new.id, &self.stamp.index);
+        }
+        if old.kind() != new.kind() && format::reviews_bookings(self.stamp.format) {
+            self.end_waits(new.space, Target::Desk(new.id));
+        }
+    }
+
+    pub(in crate::apply) fn take_review_step(&mut self, step: &Step) -> Result<Outcome, Refusal> {
+        self.require_system()?;
+        if step.findings.len() > MAX_STEP_FINDINGS {
+            return Err(Refusal::BadCommand);
+        }
+        let space = step.from.space;
+        if query::review(self.store, space) != Some(step.from) {
+            return Ok(Outcome::Done);
+        }
+        for finding in &step.findings {
+            let booking = keys::BOOKING.get(self.store, finding.booking).filter(|it| {
+                it.is_active() && (it.desk, it.interval) == (finding.desk, finding.interval)
+            });
+            if let Some(booking) = booking {
+                self.mark_place(booking, finding.unavailable);
+            }
+        }
+        match step.reached {
+            None => keys::REVIEW.delete(self.store, space),
+            done => keys::REVIEW.put(self.store, space, &Progress { done, ..step.from }),
+        }
+        Ok(Outcome::Done)
+    }
+
+    fn mark_place(&mut self, mut booking: Booking, unavailable: Option<Unavailable>) {
+        if booking.unavailable.0 == unavailable && !query::is_renamed_since(self.store, &booking) {
+            return;
+        }
+        if unavailable.is_some() && booking.hold.is_some() {
+            // An offer that cannot be used is taken back.
+            self.cancel(booking);
+            return;
+        }
+        booking.unavailable = Added(unavailable);
+        if unavailable.is_some() && booking.checked_in_at.is_none() {
+            booking.check_in = None;
+        }
+        self.commit(&mut booking);
+        self.record(
+            booking.space,
+            EventKind::PlaceChanged {
+                booking: booking.id,
+            },
+        );
+        self.notify_invitees(&booking, Topic::Changed);
+    }
+}

@@ -1,0 +1,57 @@
+//! The review of a space's upcoming bookings after an edit of its desks or opening hours.
+//!
+//! Such an edit cancels nothing, but it can leave a booking at a desk that is out of service, or in a time that is closed. Opening
+//! hours need time-zone data, so the service layer goes through the bookings, and proposes what it finds in steps. Each booking that is
+//! affected gets a mark and an event, from which its emails and webhooks follow.
+
+use crate::{
+    ids::{BookingId, DeskId, SpaceId},
+    instant::Interval,
+    named::named,
+    query::StartCursor,
+};
+use serde::{Deserialize, Serialize};
+
+/// The most findings of one step.
+pub const MAX_STEP_FINDINGS: usize = 50;
+
+/// Why a booking cannot be used as it was made. Its user can cancel or move it past the deadline, and is never a no-show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Unavailable {
+    OutOfService,
+    /// For some or all of its time.
+    Closed,
+}
+
+named! { Unavailable:
+    Unavailable::OutOfService => "out_of_service",
+    Unavailable::Closed => "closed",
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Progress {
+    pub space: SpaceId,
+    /// The log index of the last edit. Another one begins the review anew.
+    pub edit: u64,
+    /// The last booking that was examined.
+    pub done: Option<StartCursor>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Step {
+    /// The step does nothing unless the review stands here.
+    pub from: Progress,
+    /// `None` ends the review.
+    pub reached: Option<StartCursor>,
+    pub findings: Vec<Finding>,
+}
+
+/// A booking whose mark is out of date, or whose desk was renamed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Finding {
+    pub booking: BookingId,
+    /// A booking that has left this desk or time was judged by its move.
+    pub desk: DeskId,
+    pub interval: Interval,
+    pub unavailable: Option<Unavailable>,
+}
