@@ -32,6 +32,8 @@ pub enum Failure {
     Questions(Box<OpenQuestions>),
     /// A form would book overage without having said so. These are the allowances that it would use.
     Overage(Vec<Use>),
+    /// A form's edit would affect bookings, and its user has not seen them.
+    Affects(Box<crate::bookings::review::Affected>),
     /// No valid access token.
     Unauthenticated,
     /// An access token whose time is over.
@@ -165,7 +167,19 @@ impl Failure {
     /// Whether a form is to be sent again after its user has been asked something.
     #[must_use]
     pub fn is_question(&self) -> bool {
-        matches!(self, Self::Questions(_) | Self::Overage(_))
+        matches!(
+            self,
+            Self::Questions(_) | Self::Overage(_) | Self::Affects(_)
+        )
+    }
+
+    /// The state machine's refusal, if this is one.
+    #[must_use]
+    pub fn refusal(&self) -> Option<&Refusal> {
+        match self {
+            Self::Refused(refused) => Some(&refused.refusal),
+            _ => None,
+        }
     }
 
     /// Whether this node alone said no, before anything was proposed: by the request, or by the state that it has.
@@ -175,6 +189,7 @@ impl Failure {
             Self::Fields(_)
                 | Self::Questions(_)
                 | Self::Overage(_)
+                | Self::Affects(_)
                 | Self::NotFound(_)
                 | Self::Forbidden
                 | Self::Unverified

@@ -84,6 +84,7 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         EventKind::GuestEmailDue { booking, .. }
         | EventKind::TitleChanged { booking }
         | EventKind::CheckInUndone { booking }
+        | EventKind::PlaceChanged { booking }
         | EventKind::ApprovalRequested { booking }
         | EventKind::Approved { booking }
         | EventKind::Declined { booking }
@@ -102,6 +103,7 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         | EventKind::DevicePaired { device }
         | EventKind::DeviceDeleted { device }
         | EventKind::DeviceUsed { device } => json!({"device": device.to_string()}),
+        EventKind::OrganiserEmailDue { group } => json!({"group": group.to_string()}),
         EventKind::Imported { bookings } => json!({"bookings": bookings}),
         EventKind::DeskChanged { desk } => json!({"desk": desk.to_string()}),
         EventKind::HallChanged { hall } => json!({"hall": hall.to_string()}),

@@ -1,4 +1,4 @@
-//! The leader's timer loop: fires due timers while nobody writes, and re-resolves waitlists and recounts bookings after a schedule changes.
+//! The leader's timer loop: fires due timers while nobody writes, and continues the work that edits and upgrades leave behind.
 //!
 //! Due timers fire in the next log entry, whatever its command. To ensure that there is such an entry, the leader checks a few
 //! times a second whether a timer is due, and if so proposes an empty command. The proposal has no effect if the leader has no
@@ -9,9 +9,12 @@ use std::{sync::Arc, time::Duration};
 use mesto_booking::{Actor, Command, Instant, query};
 
 use crate::{
-    Context, ReadView, Service, Write,
+    Context, Failure, ReadView, Service, Write,
     limits::{CATCH_UP_TRIES, TIMER_POLL_MS},
 };
+
+/// How many steps are taken in a row, so that a request gets its response and the leader gets back to its timers.
+const STEPS_IN_A_ROW: usize = 16;
 
 impl Service {
     /// Runs the timer loop until the future is dropped.
@@ -23,6 +26,8 @@ impl Service {
                 self.fire_due_timers().await;
                 self.resolve_waitlists().await;
                 self.recount_bookings().await;
+                self.review_bookings().await;
+                self.index_history().await;
             }
         }
     }
@@ -54,6 +59,31 @@ impl Service {
                 return;
             }
             is_due = self.is_due_by(|view| view.stamped);
+        }
+    }
+
+    /// Proposes the next steps of some background work. After a failure, the leader's next poll continues.
+    pub(crate) async fn take_steps(
+        &self,
+        work: &str,
+        next: impl Fn(&ReadView<'_>) -> Option<Command>,
+    ) {
+        let steps = async {
+            for _ in 0..STEPS_IN_A_ROW {
+                let Some(command) = self.read_local(&next)?.value else {
+                    break;
+                };
+                let write = Write::unkeyed(&Context::new(work));
+                let index = self.propose(Actor::System, &write, command).await?.index;
+                // The next read must see this proposal's effect.
+                self.replica
+                    .wait_applied(index, self.read_deadline())
+                    .await?;
+            }
+            Ok::<_, Failure>(())
+        };
+        if let Err(failure) = steps.await {
+            tracing::debug!(work, ?failure, "a step failed; it will be retried");
         }
     }
 

@@ -13,7 +13,7 @@ use std::net::IpAddr;
 use mesto_booking::{
     Actor, Command, DedupKey, Fingerprint, Instant, Outcome,
     accounts::{
-        account::{ProfileChange, Session, User},
+        account::{ProfileChange, Role, Session, User},
         invite::Invite,
         second_factor::SecondFactor,
         sso::LinkedIdentity,
@@ -33,7 +33,7 @@ use super::{passwords::Password, sessions::open_sessions, tokens::SecretToken};
 use crate::{
     Caller, Consistency, Context, Failure, Indexed, Proposed, ReadView, Service, Write,
     bookings::{
-        booking::{Listing, page},
+        history::{Listing, page},
         shown::ShownBooking,
     },
     entropy::random,
@@ -117,6 +117,9 @@ impl Service {
             && !refused.refusal.is_transient()
         {
             self.failures_by_address.failed(&address, self.now_ms());
+        }
+        if let Ok(user) = &made {
+            self.send_needed_verification(context, user.value.id).await;
         }
         made
     }
@@ -265,7 +268,8 @@ impl Service {
         new: Password,
     ) -> Result<u64, Failure> {
         self.require_passwords().await?;
-        let account = format!("password of {}", caller.user);
+        let since = self.read_local(|view| query::lockout_ended(view.store, caller.user))?;
+        let account = format!("password of {} since {}", caller.user, since.value);
         self.failures_by_account
             .check(&account, self.now_ms())
             .map_err(too_many)?;
@@ -334,21 +338,16 @@ impl Service {
         let Indexed { value, index } = indexed.await?;
         let mut export = value.ok_or(Failure::Unauthenticated)?;
         let mut bookings = Vec::new();
-        let mut before = None;
+        let mut listing = Listing::newest(None, PAGE_ITEMS_MAX);
         // Page by page, so that a long history does not hold the state's lock; each page is a view of its own.
         let truncated = loop {
-            let listing = Listing {
-                status: None,
-                before,
-                limit: PAGE_ITEMS_MAX,
-            };
             let (items, next) = self
                 .read_local(|view| page(view, caller.user, listing))?
                 .value;
             bookings.extend(items);
-            before = next;
-            if before.is_none() || bookings.len() >= EXPORT_BOOKINGS_MAX {
-                break before.is_some();
+            match next.filter(|_| bookings.len() < EXPORT_BOOKINGS_MAX) {
+                Some(next) => listing.order = listing.order.continued(next),
+                None => break next.is_some(),
             }
             tokio::task::yield_now().await;
         };
@@ -378,6 +377,12 @@ impl Service {
             }
         };
         self.finish_erasure(&write.context, user, proposed).await
+    }
+
+    /// Whether the caller is the only administrator, as this node knows.
+    #[crate::boxed]
+    pub async fn is_only_admin(&self, caller: &Caller) -> Result<bool, Failure> {
+        Ok(caller.role == Role::Admin && self.other_admin(caller.user).await?.is_none())
     }
 
     /// Replays the result of an erasure whose first attempt closed the caller's session, and finishes it if it broke off.

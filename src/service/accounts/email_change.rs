@@ -1,7 +1,11 @@
 //! A member's change of their own address, and the notice to the address that an account has left.
 
 use mesto_booking::{
-    accounts::{access::AccessCommand, account::User},
+    accounts::{
+        access::AccessCommand,
+        account::User,
+        security::{SecurityEvent, Told},
+    },
     format::Since,
     query,
     secret::TokenHash,
@@ -24,7 +28,7 @@ impl Service {
         email: &Email,
     ) -> Result<u64, Failure> {
         self.require_fresh_sign_in(caller).await?;
-        self.count_verification_email(caller, email, EmailKind::EmailChange)?;
+        self.count_verification_email(caller.user, email, EmailKind::EmailChange)?;
         let request = write.secret_request(self, caller.actor());
         let issued = self.propose_with_secret(request, LABEL, |drawn| {
             let command = AccessCommand::RequestEmailChange {
@@ -40,13 +44,14 @@ impl Service {
 
     /// Tells the address that an account had `before`, if it has another one now. The email does not name the new one, because a
     /// mistyped address may be a stranger's.
-    pub(super) fn tell_old_address(&self, before: &User) {
+    pub(crate) fn tell_old_address(&self, before: &User) {
         let now = self.read_local(|view| query::user(view.store, before.id));
         let Some(now) = now.ok().and_then(|read| read.value) else {
             return;
         };
         if let Some(old) = &before.email
             && now.email.is_some_and(|new| new != *old)
+            && SecurityEvent::AddressChanged.effects().told == Told::FormerAddress
         {
             let id = format!("{}-{}-{}", now.id, now.version, self.cluster_name());
             self.queue_email(

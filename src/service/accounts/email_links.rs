@@ -118,12 +118,47 @@ impl Service {
         write: &Write,
     ) -> Result<u64, Failure> {
         let me = self.me(caller, Consistency::Linearizable).await?.value;
-        let email = me.email.ok_or(Failure::Unauthenticated)?;
-        self.count_verification_email(caller, &email, EmailKind::EmailVerification)?;
-        let actor = caller.actor();
+        self.send_verification(me, write).await
+    }
+
+    /// Sends a verification email unasked, if the settings require a verified address and no link is out. After a failure, the member
+    /// can ask for one.
+    pub(super) async fn send_needed_verification(&self, context: &Context, user: UserId) {
+        let is_required = self.read_local(|view| query::settings(view.store).verify_email);
+        if !is_required.is_ok_and(|it| it.value) {
+            return;
+        }
+        let account = self.read(None, Consistency::Linearizable, |view| {
+            query::credential(view.store, user)?;
+            query::user(view.store, user)
+                .filter(|it| it.email_verified_at.is_none() && !has_verification_link(view, user))
+        });
+        if let Ok(Some(account)) = account.await.map(|it| it.value)
+            && let Err(failure) = self
+                .send_verification(account, &Write::unkeyed(context))
+                .await
+        {
+            tracing::debug!(%user, ?failure, "no verification email was sent");
+        }
+    }
+
+    /// The caller's address and whether a link to verify it is out, as this node knows.
+    #[must_use]
+    pub fn verification_of(&self, caller: &Caller) -> Option<(Email, bool)> {
+        let read = self.read_local(|view| {
+            let email = query::user(view.store, caller.user)?.email?;
+            Some((email, has_verification_link(view, caller.user)))
+        });
+        read.ok()?.value
+    }
+
+    async fn send_verification(&self, user: User, write: &Write) -> Result<u64, Failure> {
+        let email = user.email.ok_or(Failure::Unauthenticated)?;
+        self.count_verification_email(user.id, &email, EmailKind::EmailVerification)?;
+        let actor = Actor::Member(user.id);
         let issued = self.propose_with_secret(write.secret_request(self, actor), LABEL, |drawn| {
             let command = AccessCommand::RequestEmailVerification {
-                user: caller.user,
+                user: user.id,
                 hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
             };
             Ok(command.into())
@@ -170,10 +205,10 @@ impl Service {
         Ok(index)
     }
 
-    /// The member whose valid invitation has this token.
+    /// The account of an emailed link that is still valid for this purpose.
     #[crate::boxed]
-    pub async fn invitee(&self, token: &str) -> Result<Option<User>, Failure> {
-        self.token_owner(parsed(token), Purpose::Invitation).await
+    pub async fn link_owner(&self, token: &str, purpose: Purpose) -> Result<Option<User>, Failure> {
+        self.token_owner(parsed(token), purpose).await
     }
 
     async fn token_owner(
@@ -201,11 +236,11 @@ impl Service {
     /// Counts an email against the limits of the account that asks for it, and of the mailbox that gets it.
     pub(super) fn count_verification_email(
         &self,
-        caller: &Caller,
+        user: UserId,
         to: &Email,
         kind: EmailKind,
     ) -> Result<(), Failure> {
-        let account = format!("verification {}", caller.user);
+        let account = format!("verification {user}");
         self.count_email(&[account, format!("{kind:?} {}", to.mailbox())], None)
     }
 
@@ -307,8 +342,13 @@ impl Service {
     }
 }
 
+fn has_verification_link(view: &crate::ReadView<'_>, user: UserId) -> bool {
+    let mut tokens = query::one_time_tokens_of_user(view.store, user).into_iter();
+    tokens.any(|it| it.purpose == Purpose::EmailVerification && it.expires_at > view.now)
+}
+
 /// Returns the hash of a submitted token. Malformed input gets a hash that matches no token.
-fn parsed(text: &str) -> TokenHash {
+pub(super) fn parsed(text: &str) -> TokenHash {
     let token = SecretToken::parse(&crate::text::token(text));
     TokenHash::new(token.map_or([0; 32], |token| token.hash()))
 }

@@ -2,6 +2,7 @@
 
 use mesto_booking::{
     accounts::{access::AccessCommand, account::Role, invite::Invite},
+    format::{self, Added},
     ids::InviteId,
     instant::DAY_MS,
     query::{self, Page},
@@ -60,6 +61,19 @@ impl Service {
             });
         }
         let role = self.role(admin, &wanted.role).await;
+        // An invitation only makes an account, so it would lose the role in silence.
+        let account = self.read_as_admin(admin, |view| {
+            query::user_by_email(view.store, wanted.email.as_ref()?)
+        });
+        let role = match (role, account.await?.value) {
+            (Ok(role), Some(user)) if role != Role::Member && role != user.role => {
+                let why = "an account has this address already; change its role instead";
+                Err(Failure::field("/email", "has_account", why))
+            }
+            (role, _) => role,
+        };
+        let is_emailed =
+            recipient.is_some() && self.replica.format() >= format::since::EMAILED_INVITES;
         let request = write.secret_request(self, admin.actor());
         let issued = self.propose_with_secret(request, LABEL, |drawn| {
             let command = AccessCommand::CreateInvite {
@@ -67,6 +81,7 @@ impl Service {
                 role: role?,
                 hash: TokenHash::new(SecretToken::from_bytes(*drawn).hash()),
                 ttl_ms: u64::from(wanted.days) * DAY_MS,
+                emailed: Added(is_emailed.then_some(())),
             };
             Ok(command.into())
         });
@@ -80,6 +95,22 @@ impl Service {
         }
         let token = Secret::new(token.reveal());
         outcome!(proposed, Invite(invite) => (invite, token))
+    }
+
+    /// The open invitation that has this token, and whether its address has an account by now.
+    #[crate::boxed]
+    pub async fn open_invite(&self, token: &str) -> Result<Option<(Invite, bool)>, Failure> {
+        let read = self.read(None, Consistency::Linearizable, |view| {
+            let invite = query::invite_by_token(view.store, super::email_links::parsed(token))?;
+            let account = invite
+                .email
+                .as_ref()
+                .and_then(|it| query::user_by_email(view.store, it));
+            invite
+                .is_open(view.now)
+                .then_some((invite, account.is_some()))
+        });
+        Ok(read.await?.value)
     }
 
     /// Takes an invitation back.

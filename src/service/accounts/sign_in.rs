@@ -43,6 +43,8 @@ struct StoredAccount {
     user: User,
     credential: Credential,
     factor: Option<SecondFactor>,
+    /// See [`query::lockout_ended`].
+    lockout_ended: u64,
     now_ms: u64,
 }
 
@@ -108,15 +110,15 @@ impl Service {
             label,
         } = wanted;
         self.require_passwords().await?;
-        let keys = RateLimitKeys::new(&email, address);
-        self.check_rate_limits(&keys)?;
-        // One account gets only a few places in the hashing queue.
-        let permit = self.password_quota.take(&keys.account);
-        let _permit = permit.ok_or(Failure::Busy)?;
         let found = self
             .read(None, Consistency::Linearizable, |view| known(view, &email))
             .await?
             .value;
+        let keys = RateLimitKeys::new(&email, address, found.as_ref());
+        self.check_rate_limits(&keys)?;
+        // One account gets only a few places in the hashing queue.
+        let permit = self.password_quota.take(&keys.account);
+        let _permit = permit.ok_or(Failure::Busy)?;
         let turn = self.passwords.turn().await?;
         // Guesses that waited together are counted one by one, now that this one has its turn.
         self.check_rate_limits(&keys)?;
@@ -137,10 +139,28 @@ impl Service {
         };
         drop(turn);
         let code = code.as_deref();
+        // A password reset ends the lockout, and must not bring more guesses at the code.
+        let guesses = known
+            .factor
+            .as_ref()
+            .map(|it| format!("code {} of {}", it.made, known.user.id));
+        if let Some(guesses) = &guesses {
+            self.failures_by_account
+                .check(guesses, self.now_ms())
+                .map_err(too_many)?;
+        }
         let opened = self.open_session(&known, label, code, request).await;
         match &opened {
-            Ok(_) => self.failures_by_account.succeeded(&keys.here),
-            Err(Failure::BadCode) => failed(),
+            Ok(_) => guesses
+                .iter()
+                .chain([&keys.here])
+                .for_each(|it| self.failures_by_account.succeeded(it)),
+            Err(Failure::BadCode) => {
+                failed();
+                guesses
+                    .iter()
+                    .for_each(|it| self.failures_by_account.failed(it, self.now_ms()));
+            }
             Err(_) => {}
         }
         opened
@@ -250,10 +270,11 @@ struct RateLimitKeys {
 }
 
 impl RateLimitKeys {
-    fn new(email: &Email, address: IpAddr) -> Self {
+    fn new(email: &Email, address: IpAddr, account: Option<&StoredAccount>) -> Self {
+        let since = account.map_or(0, |it| it.lockout_ended);
         Self {
-            here: format!("account {email} from {address}"),
-            account: format!("account {email}"),
+            here: format!("account {email} since {since} from {address}"),
+            account: format!("account {email} since {since}"),
             address: format!("address {address}"),
         }
     }
@@ -278,6 +299,7 @@ fn known(view: &ReadView<'_>, email: &Email) -> Option<StoredAccount> {
     Some(StoredAccount {
         credential: query::credential(view.store, user.id)?,
         factor: factor.filter(|factor| factor.confirmed_at.is_some()),
+        lockout_ended: query::lockout_ended(view.store, user.id),
         user,
         now_ms: view.now.as_ms(),
     })

@@ -134,7 +134,12 @@ impl Service {
         if let Some(old) = &old {
             self.tell_old_address(old);
         }
-        outcome!(proposed, User)
+        let changed = outcome!(proposed, User)?;
+        if old.is_some_and(|old| old.email != changed.value.email) {
+            self.send_needed_verification(&write.context, changed.value.id)
+                .await;
+        }
+        Ok(changed)
     }
 
     /// Erases an account, named by id or email, as its user could.

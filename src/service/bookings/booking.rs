@@ -10,13 +10,9 @@
 use std::collections::BTreeSet;
 
 use mesto_booking::{
-    Actor, Command, Instant, Interval, Placement, Refusal,
+    Command, Instant, Interval, Placement, Refusal,
     accounts::account::Role,
-    bookings::{
-        booking::{Booking, BookingStatus},
-        dry_run::Question,
-        info::NewInfo,
-    },
+    bookings::{booking::Booking, dry_run::Question, info::NewInfo},
     command::MoveTo,
     format::{Added, Since},
     ids::{BookingId, DeskId, SpaceId, UserId},
@@ -91,16 +87,6 @@ pub struct DetailsEdit {
     pub answers: Option<GivenAnswers>,
     /// All attendees from now on.
     pub attendees: Option<Vec<Person>>,
-}
-
-/// A selection of a user's bookings.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Listing {
-    /// Only with this status.
-    pub status: Option<BookingStatus>,
-    /// The last one of the page before.
-    pub before: Option<BookingId>,
-    pub limit: usize,
 }
 
 /// A requested booking, as far as a refusal's alternatives depend on it.
@@ -297,18 +283,6 @@ impl Service {
         indexed.await?.transpose()
     }
 
-    /// The caller's bookings, newest first, and where the next page begins.
-    #[crate::boxed]
-    pub async fn bookings(
-        &self,
-        caller: &Caller,
-        consistency: Consistency,
-        listing: Listing,
-    ) -> Result<Indexed<(Vec<ShownBooking>, Option<BookingId>)>, Failure> {
-        self.read_own(caller, consistency, |view| page(view, caller.user, listing))
-            .await
-    }
-
     /// Places an interval, proposes the command, and shows the booking that came of it.
     pub(super) async fn placed(
         &self,
@@ -445,27 +419,6 @@ pub(crate) fn own_conflict(
     };
     same.find(|stay| is_there(stay.booking))
         .map(|stay| stay.booking)
-}
-
-/// A page of a user's bookings, for their list and for their export.
-pub(crate) fn page(
-    view: &ReadView<'_>,
-    user: UserId,
-    listing: Listing,
-) -> (Vec<ShownBooking>, Option<BookingId>) {
-    let Listing {
-        status,
-        before,
-        limit,
-    } = listing;
-    let page = query::bookings_of_user(view.store, user, status, before, limit, view.now);
-    (
-        page.items
-            .into_iter()
-            .map(|booking| view.show(&booking, Actor::Member(user)))
-            .collect(),
-        page.next,
-    )
 }
 
 /// The booking, if the viewer may know of it.

@@ -48,8 +48,29 @@ pub struct BookingList {
 pub enum Order {
     /// The newest first, the cancelled ones too.
     Newest(Option<BookingId>),
-    /// By start, within one space, and only bookings that hold a desk.
+    /// By start. For staff: within one space, and only bookings that hold a desk.
     Start(Option<StartCursor>),
+    /// One user's, the latest start first.
+    LatestStart(Option<StartCursor>),
+}
+
+impl Order {
+    /// The same order, for the page that a cursor leads to.
+    #[must_use]
+    pub const fn continued(self, next: Next) -> Self {
+        match (self, next) {
+            (_, Next::Newest(before)) => Self::Newest(Some(before)),
+            (Self::LatestStart(_), Next::Start(past)) => Self::LatestStart(Some(past)),
+            (_, Next::Start(past)) => Self::Start(Some(past)),
+        }
+    }
+
+    pub(crate) const fn direction(self) -> mesto_booking::Order {
+        match self {
+            Self::Start(_) => mesto_booking::Order::Ascending,
+            Self::Newest(_) | Self::LatestStart(_) => mesto_booking::Order::Descending,
+        }
+    }
 }
 
 /// The cursor of a list of bookings.
@@ -84,6 +105,8 @@ pub struct NewBulkCancel {
     pub desks: BTreeSet<DeskId>,
     /// A notice for the users whose bookings are cancelled.
     pub notice: Option<Notice>,
+    /// Whether the desks are blocked for the interval too.
+    pub block: bool,
 }
 
 /// The result of a bulk cancel.
@@ -125,7 +148,7 @@ impl Service {
         Ok(user.filter(|_| caller.manages(booking.space)))
     }
 
-    /// Cancels bookings, as many as one entry of the log may.
+    /// Cancels bookings, as many as one entry of the log may; or all, if it blocks their desks.
     ///
     /// # Errors
     /// Fails if the space, hall, zone or a desk is not known, or all of it has passed.
@@ -137,6 +160,16 @@ impl Service {
         wanted: NewBulkCancel,
     ) -> Result<Indexed<BulkCancelled>, Failure> {
         let (proposed, time_zone) = match self.space_of(staff, &wanted.space).await {
+            Ok(space) if wanted.block => {
+                let cancelled = self
+                    .cancel_and_block(staff, write, space.id, &wanted)
+                    .await?;
+                return Ok(cancelled.map(|cancelled| BulkCancelled {
+                    cancelled,
+                    resume_at: None,
+                    time_zone: space.details.time_zone,
+                }));
+            }
             Ok(space) => {
                 let command = Command::BulkCancel {
                     space: space.id,
@@ -210,6 +243,11 @@ fn list(
                 query::bookings_by_start(view.store, space, &filter, after, wanted.limit, view.now);
             let Page { items, next } = page;
             (items, next.map(Next::Start))
+        }
+        (Order::LatestStart(past), _) => {
+            let order = wanted.order.direction();
+            let page = query::history(view.store, &filter, order, past, wanted.limit, view.now);
+            (page.items, page.next.map(Next::Start))
         }
         (Order::Start(_), None) => return Err(Failure::NotFound("space")),
     };

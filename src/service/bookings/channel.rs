@@ -9,13 +9,25 @@ use crate::{Caller, Failure, Service, Write, write::Scheduled};
 pub enum Channel {
     /// A program. It books overage without being asked.
     Api,
-    /// A person. They are asked every required question, and warned of overage.
+    /// A person. They are asked every required question, and warned of overage and of the bookings that an edit affects.
     Form {
         /// Whether they have seen the warning.
-        accepts_overage: bool,
+        is_confirmed: bool,
         /// Of the page's language.
         decimal_mark: char,
     },
+}
+
+impl Channel {
+    pub(super) fn needs_warning(self) -> bool {
+        matches!(
+            self,
+            Self::Form {
+                is_confirmed: false,
+                ..
+            }
+        )
+    }
 }
 
 impl Service {
@@ -46,11 +58,7 @@ impl Service {
         channel: Channel,
         command: &Command,
     ) -> Result<(), Failure> {
-        if let Channel::Form {
-            accepts_overage: false,
-            ..
-        } = channel
-        {
+        if channel.needs_warning() {
             let read = self.read_local(|view| view.preview(caller, command));
             let uses = read?.value.uses;
             if uses.iter().any(|it| it.cover != Cover::Included) {

@@ -69,6 +69,36 @@ impl Service {
         let value = value.map_err(|failure| forbidden_first(failure, caller, user))?;
         Ok(Indexed { value, index })
     }
+
+    /// Why the caller could not book a desk, as this node knows; `None` if they could, or it cannot tell.
+    #[must_use]
+    pub fn refusal_of(&self, caller: &Caller, desk: DeskId, time: Interval) -> Option<Refusal> {
+        let wanted = DryRunQuery {
+            user: None,
+            for_guest: false,
+            moving: None,
+            desk: Some(desk),
+            spans: vec![(time.starts(), Some(time.ends()))],
+        };
+        match self
+            .read_local(|view| judge(view, caller.user, &wanted))
+            .ok()?
+            .value
+        {
+            Ok(mut checked) => {
+                checked
+                    .intervals
+                    .pop()?
+                    .1
+                    .into_iter()
+                    .find_map(|it| match it.verdict {
+                        Verdict::Broken(refusal) => Some(refusal),
+                        Verdict::Satisfied | Verdict::Open => None,
+                    })
+            }
+            Err(failure) => failure.refusal().cloned(),
+        }
+    }
 }
 
 fn judge(

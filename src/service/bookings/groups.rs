@@ -5,11 +5,11 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::{
-    Command, Instant, Placement,
+    Command, Instant, Interval, Placement,
     bookings::group_and_series::{Group, Seat},
     ids::{DeskId, GroupId, UserId},
     query::{self, Reader},
-    text::{Email, TimeZoneName},
+    text::{Email, Name, TimeZoneName},
 };
 
 use super::{
@@ -53,6 +53,41 @@ pub struct ShownGroup {
     pub time_zone: TimeZoneName,
     /// Its bookings, in the order of its seats.
     pub bookings: Vec<ShownBooking>,
+}
+
+/// A group in its organiser's list or email.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OrganisedGroup {
+    pub group: Group,
+    pub interval: Interval,
+    pub space: Name,
+    pub time_zone: TimeZoneName,
+    /// The desks of the seats that are still with it.
+    pub desks: Vec<String>,
+    has_own_seat: bool,
+}
+
+impl OrganisedGroup {
+    /// `None` if no seat is left.
+    pub(crate) fn of(view: &ReadView<'_>, id: GroupId) -> Option<Self> {
+        let (group, mut seats) = query::group(view.store, id)?;
+        let interval = query::group_interval(view.store, &group)?;
+        seats.retain(|it| {
+            it.is_active() && it.space == group.space && it.interval.overlaps(interval)
+        });
+        let space = query::space(view.store, group.space)?.details;
+        let desks = seats
+            .iter()
+            .filter_map(|it| query::desk(view.store, it.desk));
+        (!seats.is_empty()).then(|| Self {
+            desks: desks.map(|it| it.label.to_string()).collect(),
+            has_own_seat: seats.iter().any(|it| it.user == group.organiser),
+            space: space.name,
+            time_zone: space.time_zone,
+            group,
+            interval,
+        })
+    }
 }
 
 impl Service {
@@ -118,6 +153,26 @@ impl Service {
             })
         });
         indexed.await?.found_or(Failure::NotFound("group"))
+    }
+
+    /// The time for which a group was booked, from this node's state.
+    pub fn group_interval(&self, group: &Group) -> Result<Option<Interval>, Failure> {
+        Ok(self
+            .read_local(|view| query::group_interval(view.store, group))?
+            .value)
+    }
+
+    /// The upcoming groups that the caller has booked and has no seat in, soonest first.
+    #[crate::boxed]
+    pub async fn groups_for_others(&self, caller: &Caller) -> Result<Vec<OrganisedGroup>, Failure> {
+        let found = self.read_own(caller, Consistency::LOCAL, |view| {
+            let ids = query::groups_of_organiser(view.store, caller.user, view.now);
+            let groups = ids
+                .into_iter()
+                .filter_map(|id| OrganisedGroup::of(view, id));
+            groups.filter(|it| !it.has_own_seat).collect()
+        });
+        Ok(found.await?.value)
     }
 
     /// Returns the users of a group's seats as its organiser may know them: by name if they have agreed to be shown, or else by a

@@ -3,16 +3,22 @@
 use std::collections::{BTreeMap, btree_map::Entry};
 
 use mesto_booking::{
-    Actor,
+    Actor, Instant,
     accounts::account::User,
-    bookings::{booking::Booking, judge::may_decline},
+    bookings::{
+        booking::Booking,
+        judge::{cancel_notice_minutes, may_decline},
+    },
     ids::{BookingId, DeskId, HallId, SpaceId},
+    instant::MINUTE_MS,
+    ledger::EventKind,
     query::{self, Waiting},
     spaces::layout::{Desk, Hall, Space},
 };
 
 use super::{
-    booking::{Listing, page},
+    booking_list::Next,
+    history::{Listing, page},
     running::Running,
     shown::ShownBooking,
 };
@@ -28,8 +34,10 @@ pub struct BookingWithPlace {
     pub desk: Desk,
     /// How it can be changed, if it is running.
     pub running: Option<Running>,
-    /// Whether it is a seat in another user's group that its user can still decline.
+    /// Whether its user can decline it, whatever the deadline.
     pub is_declinable: bool,
+    /// Until when its user can cancel or move it, if that is before its start.
+    pub cancel_deadline: Option<Instant>,
 }
 
 /// An entry of a waitlist and where its desk would be.
@@ -55,14 +63,14 @@ impl BookingWithPlace {
 }
 
 impl Service {
-    /// The caller's bookings with their places, newest first, and where the next page begins.
+    /// The caller's bookings with their places, and where the next page begins.
     #[crate::boxed]
     pub async fn bookings_with_places(
         &self,
         caller: &Caller,
         consistency: Consistency,
         listing: Listing,
-    ) -> Result<Indexed<(Vec<BookingWithPlace>, Option<BookingId>)>, Failure> {
+    ) -> Result<Indexed<(Vec<BookingWithPlace>, Option<Next>)>, Failure> {
         let indexed = self.read_own(caller, consistency, |view| {
             let (shown, next) = page(view, caller.user, listing);
             let mut places = Places::default();
@@ -116,6 +124,32 @@ impl Service {
             each.collect::<Option<Vec<BookingWithPlace>>>()
         });
         placed?.value.ok_or(MISSING)
+    }
+
+    /// The bookings that the waitlist gave the caller when this one of theirs last changed, and that they still have.
+    pub fn promoted_with(
+        &self,
+        caller: &Caller,
+        changed: &Booking,
+    ) -> Result<Vec<BookingWithPlace>, Failure> {
+        let found = self.read_local(|view| {
+            let given = query::events_of_entry(view.store, changed.index).filter_map(|event| {
+                match event.kind {
+                    EventKind::Promoted { booking, user, .. }
+                    | EventKind::HeldFor { booking, user, .. }
+                        if user == caller.user && booking != changed.id =>
+                    {
+                        query::booking(view.store, booking)
+                    }
+                    _ => None,
+                }
+            });
+            let mut places = Places::default();
+            let kept = given.filter(Booking::is_active);
+            kept.filter_map(|it| places.place(view, view.show(&it, caller.actor())))
+                .collect()
+        });
+        Ok(found?.value)
     }
 
     /// Returns the caller's waitlist entries with their places, oldest first.
@@ -192,7 +226,9 @@ impl Places {
         let hall = known(&mut self.halls, booking.hall, |id| {
             query::hall(view.store, id)
         })?;
+        let notice_ms = u64::from(cancel_notice_minutes(view.store, booking)) * MINUTE_MS;
         Some(BookingWithPlace {
+            cancel_deadline: (notice_ms > 0).then(|| booking.interval.starts().minus_ms(notice_ms)),
             running: Running::of(view, booking),
             is_declinable: may_decline(view.judged(), Actor::Member(booking.user), booking),
             desk,

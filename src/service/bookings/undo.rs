@@ -55,11 +55,24 @@ impl Service {
             .then_some(mesto_booking::ids::UserId::NOBODY)
     }
 
-    /// Whether a cancellation is the caller's to take back.
+    /// Whether the caller could take a cancellation back now.
     #[must_use]
     pub fn may_restore(&self, caller: &Caller, booking: &Booking) -> bool {
-        let read = self.read_local(|view| check_may_restore(view, caller, booking));
-        read.is_ok_and(|it| it.value.is_ok())
+        let read = self.read_local(|view| {
+            let Ok(command) = restoring(view, caller, booking) else {
+                return false;
+            };
+            !format::restores_bookings(view.format)
+                || mesto_booking::read_after(
+                    view.judged(),
+                    view.index,
+                    caller.actor(),
+                    command,
+                    |_| (),
+                )
+                .is_some()
+        });
+        read.is_ok_and(|it| it.value)
     }
 
     /// Restores a cancelled booking, with its series, group, title and guest. Until the cluster's format has that, it makes a new
@@ -80,9 +93,8 @@ impl Service {
         if booking.is_guest() && cancelled.guest.is_none() {
             return Err(Failure::NotFound("guest"));
         }
-        if !self.may_restore(caller, booking) {
-            return Err(Failure::Forbidden);
-        }
+        self.read_local(|view| check_may_restore(view, caller, booking))?
+            .value?;
         let for_user = (booking.user != caller.user).then_some(booking.user);
         if !format::restores_bookings(self.replica.format()) {
             let wanted = NewBooking {
@@ -108,19 +120,22 @@ impl Service {
         let prepare = |view: &ReadView<'_>| {
             let stored = query::booking(view.store, booking.id);
             let stored = stored.ok_or(Failure::NotFound("booking"))?;
-            check_may_restore(view, caller, &stored)?;
-            let span = (stored.interval.starts(), stored.interval.ends());
-            let command = Command::RestoreBooking {
-                since: Since,
-                booking: stored.id,
-                placement: place_on(view, stored.desk, |_| span)?,
-                placed_from: stored.version,
-            };
-            Ok((command, stored.interval))
+            Ok((restoring(view, caller, &stored)?, stored.interval))
         };
         self.placed(caller, write, channel, requested, prepare)
             .await
     }
+}
+
+fn restoring(view: &ReadView<'_>, caller: &Caller, booking: &Booking) -> Result<Command, Failure> {
+    check_may_restore(view, caller, booking)?;
+    let span = (booking.interval.starts(), booking.interval.ends());
+    Ok(Command::RestoreBooking {
+        since: Since,
+        booking: booking.id,
+        placement: place_on(view, booking.desk, |_| span)?,
+        placed_from: booking.version,
+    })
 }
 
 /// A member takes back only their own cancellation: not a decision of staff, or of a group's organiser.

@@ -3,7 +3,7 @@
 use super::{MAIL_OUTAGE, REPAIRED, Severity};
 
 /// Each kind of finding, with its severity and its remedy.
-pub const KINDS: [(&str, Severity, &str); 26] = {
+pub const KINDS: [(&str, Severity, &str); 27] = {
     use Severity::{Advice, Problem};
     [
         (
@@ -91,6 +91,11 @@ pub const KINDS: [(&str, Severity, &str); 26] = {
             MAIL_OUTAGE,
             Problem,
             "Run `mesto mail test ADDRESS` to see the server's reply, and correct the settings. Waiting emails are sent afterwards.",
+        ),
+        (
+            "webhook_stopped",
+            Problem,
+            "Under Manage, Webhooks, correct its URL and enable it: it resumes where it stopped. Delete it if it is no longer needed.",
         ),
         (
             "unfinished_rotation",

@@ -5,6 +5,7 @@ mod kinds;
 mod report;
 #[cfg(test)]
 mod tests;
+mod webhooks;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -77,7 +78,13 @@ impl Service {
     /// The cluster's health as this node sees it now. It needs no majority.
     #[must_use]
     pub fn diagnosis(&self, _: &Admin) -> Diagnosis {
-        diagnose(&self.replica.cluster(), &self.node_reports())
+        let mut diagnosis = diagnose(&self.replica.cluster(), &self.node_reports());
+        let stopped = self.read_local(|view| webhooks::stopped(view.store));
+        diagnosis
+            .findings
+            .extend(stopped.into_iter().flat_map(|it| it.value));
+        diagnosis.findings.sort_by_key(|finding| finding.severity);
+        diagnosis
     }
 
     /// The reports of this node and of the members that are up.

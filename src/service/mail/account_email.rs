@@ -104,10 +104,10 @@ impl TokenEmail {
         let texts = Texts::of(self.language);
         let link = format!("{}{path}", public_url.trim_end_matches('/'));
         let brand = || ("brand", self.brand.name().into());
-        let more = more.iter().map(|(name, value)| (*name, (*value).into()));
+        let more = || more.iter().map(|(name, value)| (*name, (*value).into()));
         let mut text =
-            texts.format(id, more.chain([("link", link.as_str().into()), brand()])) + "\n";
-        let mut subject = texts.format(&format!("{id}-subject"), [brand()]);
+            texts.format(id, more().chain([("link", link.as_str().into()), brand()])) + "\n";
+        let mut subject = texts.format(&format!("{id}-subject"), more().chain([brand()]));
         if matches!(
             self.purpose,
             EmailKind::Invitation | EmailKind::Registration

@@ -6,6 +6,7 @@ use std::{collections::BTreeMap, time::Duration};
 
 use mesto_booking::{
     Actor,
+    accounts::security::SecurityEvent,
     ids::{EmailId, UserId},
     ledger::{Event, EventKind},
     mail::{Thread, Topic},
@@ -42,7 +43,7 @@ impl Backlog {
                 let seen_at = Instant::now();
                 self.latest.insert(thread, Latest { email, seen_at });
             }
-            None if may_cause_email(&event.kind) => {}
+            None if may_cause_email(&event.kind) || SecurityEvent::of(event).is_some() => {}
             None => return,
         }
         let cause = cause_of(event);
@@ -104,5 +105,6 @@ fn may_cause_email(kind: &EventKind) -> bool {
         ) | EventKind::StaffEmailDue { .. }
             | EventKind::AttendeeArrived { .. }
             | EventKind::VisitorArrived { .. }
+            | EventKind::OrganiserEmailDue { .. }
     )
 }

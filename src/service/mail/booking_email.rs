@@ -4,7 +4,7 @@
 use mesto_booking::{
     Actor, Instant, Interval,
     accounts::account::User,
-    bookings::booking::Booking,
+    bookings::{booking::Booking, review::Unavailable},
     ids::{WaitId, index_of},
     ledger::{EndOfWait, Event, EventKind},
     mail::{Addressee, Notification, Subject, Topic, notification_of_any_age},
@@ -49,6 +49,8 @@ pub(super) struct BookingEmail {
 pub(super) struct About {
     pub(super) wording: Wording,
     pub(super) approval: Option<Approval>,
+    /// Whether it tells of an edit of the desk or of the opening hours.
+    pub(super) is_about_place: bool,
     pub(super) place: Place,
     pub(super) rows: Vec<Row>,
     pub(super) event: Option<ical::Event>,
@@ -83,6 +85,7 @@ pub(super) enum Row {
     Guest(Quoted),
     GuestNotEmailed,
     Pending,
+    Unavailable(Unavailable),
     Organiser(Quoted),
     Desk,
     Hall,
@@ -207,6 +210,7 @@ fn about_booking(
         (is_uninformed && matches!(topic, Topic::Booked | Topic::Changed))
             .then_some(Row::GuestNotEmailed),
         (wording == Wording::ToAttendee && booking.is_pending()).then_some(Row::Pending),
+        (booking.unavailable.0.filter(|_| !is_removal)).map(Row::Unavailable),
         organiser.map(Row::Organiser),
         Some(Row::Desk),
         Some(Row::Hall),
@@ -228,6 +232,7 @@ fn about_booking(
     Some(About {
         wording,
         approval: booking.approval.0,
+        is_about_place: matches!(event.kind, EventKind::PlaceChanged { .. }),
         place: place(
             view,
             &hall,
@@ -346,6 +351,7 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId) -> Option<About>
             Wording::Own
         },
         approval: None,
+        is_about_place: false,
         place: place(view, &hall, name, wanted.kind(), interval)?,
         rows: vec![Row::Desk, Row::Hall, Row::Time],
         event: None,

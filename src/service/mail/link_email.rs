@@ -1,4 +1,5 @@
-//! Short emails that link to a page: a team invitation, a pass, a request for staff to decide, and a visitor who has come.
+//! Short emails that link to a page: a team invitation, a pass, a request for staff to decide, a visitor who has come, a group,
+//! and a change of security.
 
 use mesto_booking::{
     Actor, Interval,
@@ -9,7 +10,7 @@ use mesto_booking::{
     bookings::booking::Booking,
     ids::UserId,
     ledger::{Event, EventKind},
-    mail::MAX_AGE_MS,
+    mail::{MAX_AGE_MS, Topic},
     memberships::{allowance::Unit, pass::Pass},
     query,
     text::{self, Name, TimeZoneName},
@@ -21,8 +22,9 @@ use super::{
     i18n::Texts,
     plan::Recipient,
     quoting::{Quoted, UserText},
+    security_email::SecurityEmail,
 };
-use crate::ReadView;
+use crate::{ReadView, bookings::groups::OrganisedGroup};
 
 #[derive(Debug, Clone)]
 pub(super) enum LinkEmail {
@@ -37,6 +39,9 @@ pub(super) enum LinkEmail {
     },
     /// The name of a visitor or attendee, if it may be quoted.
     Arrival(Option<Quoted>),
+    /// For an organiser without a seat.
+    Group(OrganisedGroup),
+    Security(SecurityEmail),
 }
 
 impl LinkEmail {
@@ -104,7 +109,21 @@ impl LinkEmail {
                     UserText::new(attendee.person.label(), has_proven_authors(view, &booking));
                 arrival(view, booking.user, name)?
             }
-            _ => return None,
+            EventKind::OrganiserEmailDue { group } => {
+                let group = OrganisedGroup::of(view, group)?;
+                let user = query::user(view.store, group.group.organiser)?;
+                let silent = query::preferences(view.store, user.id).silent;
+                let to = user.email.filter(|_| !silent.contains(&Topic::Booked))?;
+                (user.id, to, LinkEmail::Group(group))
+            }
+            _ => {
+                let (user, email) = SecurityEmail::of(view, event)?;
+                (
+                    user,
+                    query::user(view.store, user)?.email?,
+                    LinkEmail::Security(email),
+                )
+            }
         };
         let account = query::user_by_email(view.store, &to);
         // A manager can invite one address again and again, so invitations count towards the rate limit of unverified addresses.
@@ -149,6 +168,18 @@ impl LinkEmail {
                 "/bookings",
                 &[("name", name.as_ref().map_or("…", Quoted::as_str))],
             ),
+            LinkEmail::Group(it) => {
+                let place = format!("{}, {}", it.desks.join(", "), it.space);
+                let when = super::render::when_in(frame.language, it.interval, &it.time_zone);
+                let path = format!("/groups/{}", it.group.id);
+                frame.render_link(
+                    "group-booked",
+                    public_url,
+                    &path,
+                    &[("place", &place), ("when", &when)],
+                )
+            }
+            LinkEmail::Security(it) => it.render(frame, public_url),
             LinkEmail::Pass(pass) => {
                 let texts = Texts::of(frame.language);
                 let unit = match pass.allowance.unit {

@@ -29,6 +29,7 @@ mod plan;
 mod queue;
 mod quoting;
 mod render;
+mod security_email;
 mod smtp;
 mod smtp_options;
 mod smtp_reply;

@@ -4,8 +4,8 @@
 
 use maud::html;
 use mesto_booking::{
-    Instant, Interval, mail::Topic, meetings::approval::Approval, settings::Language,
-    spaces::calendar::LocalDate, text::TimeZoneName,
+    Instant, Interval, bookings::review::Unavailable, mail::Topic, meetings::approval::Approval,
+    settings::Language, spaces::calendar::LocalDate, text::TimeZoneName,
 };
 
 use super::{
@@ -50,6 +50,10 @@ impl BookingEmail {
             Row::Guest(text) => ("row-guest", text.as_str().to_owned()),
             Row::GuestNotEmailed => ("row-note", texts.get("guest-not-emailed")),
             Row::Pending => ("row-note", texts.get("meeting-pending")),
+            Row::Unavailable(Unavailable::OutOfService) => {
+                ("row-note", texts.get("note-out-of-service"))
+            }
+            Row::Unavailable(Unavailable::Closed) => ("row-note", texts.get("note-closed")),
             Row::Organiser(text) => ("row-organiser", text.as_str().to_owned()),
             Row::Desk => ("row-desk", desk.clone()),
             Row::Hall => ("row-hall", place.hall.clone()),
@@ -111,7 +115,14 @@ impl BookingEmail {
             Wording::Own | Wording::ToAttendee | Wording::Displaced => "",
         };
         let is_request = approval.is_some_and(|it| it != Approval::Approved);
+        let is_unavailable = self
+            .about
+            .rows
+            .iter()
+            .any(|it| matches!(it, Row::Unavailable(_)));
         match self.topic {
+            Topic::Changed if self.about.is_about_place && is_unavailable => ("unavailable", ""),
+            Topic::Changed if self.about.is_about_place => ("changed", "-place"),
             Topic::Booked if wording == Wording::ToAttendee => ("meeting-invited", ""),
             Topic::Changed if wording == Wording::ToAttendee => ("meeting-changed", ""),
             _ if wording == Wording::ToAttendee => ("meeting-cancelled", ""),
@@ -233,6 +244,7 @@ mod tests {
             about: About {
                 wording: Wording::ByAnother,
                 approval: None,
+                is_about_place: false,
                 place: Place {
                     desk: "A-1".to_owned(),
                     kind: DeskKind::Desk,

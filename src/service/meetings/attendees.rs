@@ -4,7 +4,11 @@ use mesto_booking::{bookings::booking::Booking, ids::BookingId, meetings::Meetin
 
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
-    bookings::{booking::Listing, shown::ShownBooking},
+    bookings::{
+        booking_list::{Next, Order},
+        history::Listing,
+        shown::ShownBooking,
+    },
 };
 
 /// A meeting as a member who is invited sees it.
@@ -23,25 +27,19 @@ impl Service {
         caller: &Caller,
         consistency: Consistency,
         listing: Listing,
-    ) -> Result<Indexed<(Vec<Invitation>, Option<BookingId>)>, Failure> {
+    ) -> Result<Indexed<(Vec<Invitation>, Option<Next>)>, Failure> {
         self.read_own(caller, consistency, |view| {
             // They were meant for the owner of an address that is not proven.
             if view.caller.is_none_or(|it| it.is_stranger) {
                 return (Vec::new(), None);
             }
-            let page = query::attended_by(view.store, caller.user, listing.before, listing.limit);
-            let is_wanted = |it: &Booking| {
-                listing
-                    .status
-                    .is_none_or(|status| it.status(view.now) == status)
-            };
+            let (items, next) = attended(view, caller, listing);
             (
-                page.items
-                    .into_iter()
-                    .filter(is_wanted)
-                    .map(|it| invitation(view, caller, &it))
+                items
+                    .iter()
+                    .map(|it| invitation(view, caller, it))
                     .collect(),
-                page.next,
+                next,
             )
         })
         .await
@@ -82,4 +80,42 @@ fn invitation(view: &ReadView<'_>, caller: &Caller, booking: &Booking) -> Invita
         shown: view.show(booking, caller.actor()),
         organiser: query::user(view.store, booking.user).map(|it| it.name().to_owned()),
     }
+}
+
+/// A page of the meetings that the caller is invited to. They have no index by start, but are erased some days after their end.
+fn attended(
+    view: &ReadView<'_>,
+    caller: &Caller,
+    listing: Listing,
+) -> (Vec<Booking>, Option<Next>) {
+    let page = |before, limit| query::attended_by(view.store, caller.user, before, limit);
+    let is_wanted = |it: &Booking| listing.filter().takes(it, view.now);
+    let past = match listing.order {
+        Order::Newest(before) => {
+            let mut page = page(before, listing.limit);
+            page.items.retain(is_wanted);
+            return (page.items, page.next.map(Next::Newest));
+        }
+        Order::Start(past) | Order::LatestStart(past) => past,
+    };
+    let first = page(None, query::MAX_ATTENDED);
+    let pages = std::iter::successors(Some(first), |it| {
+        Some(page(Some(it.next?), query::MAX_ATTENDED))
+    });
+    let mut all = Vec::from_iter(pages.flat_map(|it| it.items).filter(is_wanted));
+    let place = |it: &Booking| (it.interval.starts(), it.id);
+    all.sort_by_key(place);
+    if let Order::LatestStart(_) = listing.order {
+        all.reverse();
+        all.retain(|it| past.is_none_or(|past| place(it) < past));
+    } else {
+        all.retain(|it| past < Some(place(it)));
+    }
+    let has_more = all.len() > listing.limit;
+    all.truncate(listing.limit);
+    let next = all
+        .last()
+        .filter(|_| has_more)
+        .map(|it| Next::Start(place(it)));
+    (all, next)
 }

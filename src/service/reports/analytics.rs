@@ -1,25 +1,24 @@
 //! Usage statistics of a space by month: occupancy by desk, zone, hour and weekday, lead times, no-shows, cancellations.
 //!
 //! The state machine keeps all counts by desk and local month. This module sums the records of the requested months and
-//! compares them with the minutes for which the space was bookable. Those minutes are computed from today's opening hours and
-//! closures, from the space's first day on, for every desk that is in service today or was booked in these months. Earlier
-//! opening hours, the dates on which desks were added or removed, and blocks are ignored.
+//! compares them with the minutes for which the desks were bookable, from the space's first day on. Each day has the opening hours
+//! and the desks that it had at its end, so later edits leave it as it is. Blocks are ignored.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
-    Instant, Interval, Store,
+    Instant, Store,
     ids::{DeskId, HallId, ZoneId},
     query::{self, BookingFilter},
-    spaces::{
-        calendar::{Closure, LocalDate, OpeningHours},
-        layout::{Desk, DeskKind, Hall, Space, ZoneRules},
-    },
+    spaces::layout::{Desk, DeskKind, Hall, Space},
     statistics::{Counts, Month},
     text::Name,
 };
 
-use super::minutes::{self, Minutes};
+use super::{
+    capacity::Layout,
+    minutes::{self, Minutes},
+};
 use crate::{
     Admin, Consistency, Failure, Indexed, ReadView, Service,
     collation::{compare, sort_by_name},
@@ -38,7 +37,7 @@ pub struct AnalyticsQuery {
     pub hall: Option<String>,
     /// Only this zone, by id, name or kind.
     pub zone: Option<String>,
-    /// Only desks that are of this kind today.
+    /// Only desks that were of this kind at each month's end.
     pub kind: Option<DeskKind>,
 }
 
@@ -105,9 +104,7 @@ impl Analytics {
 /// The data from the state that a report is computed from.
 struct Inputs {
     space: Space,
-    halls: Vec<Hall>,
-    desks: Vec<Desk>,
-    zone_rules: BTreeMap<ZoneId, ZoneRules>,
+    layout: Layout,
     /// When the space was created, or when its first booking starts if that is earlier: history may have been imported.
     since: Instant,
     months: Vec<(Month, BTreeMap<DeskId, Counts>)>,
@@ -186,9 +183,7 @@ fn layout(store: &dyn Store, space: &str) -> Option<Inputs> {
     Some(Inputs {
         since: first.map_or(space.created_at, |booking| booking.interval.starts()),
         months: Vec::new(),
-        halls: query::halls(store, space.id),
-        desks: query::desks_of_space(store, space.id),
-        zone_rules: query::zone_rules_of_space(store, space.id),
+        layout: Layout::of(store, &space),
         space,
     })
 }
@@ -196,86 +191,47 @@ fn layout(store: &dyn Store, space: &str) -> Option<Inputs> {
 fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure> {
     let Inputs {
         space,
-        halls,
-        desks,
-        zone_rules,
+        layout,
         since,
         months,
     } = inputs;
-    let mut of_desk: BTreeMap<DeskId, Counts> = BTreeMap::new();
-    for (desk, counts) in months.iter().flat_map(|(_, row)| row) {
-        of_desk.entry(*desk).or_default().add(counts);
-    }
+    let (halls, mut kinds) = (layout.halls(), layout.kinds());
     let in_halls = wanted.hall.as_deref().map(|name| halls_named(&halls, name));
     let in_zones = wanted.zone.as_deref().map(|name| zones_named(&halls, name));
     let is_wanted = |desk: &Desk| {
-        let in_hall = in_halls
-            .as_ref()
-            .is_none_or(|halls| halls.iter().any(|hall| hall.id == desk.hall));
-        let in_zone = in_zones
-            .as_ref()
-            .is_none_or(|zones| desk.zone.is_some_and(|zone| zones.contains(&zone)));
-        // An archived desk counts in the periods that began before it was archived.
-        let archived = desk
-            .archived
-            .0
-            .map(|it| crate::spaces::local_time::LocalTime::of(it.at, &space.details.time_zone));
-        let was_in_use = desk.active && archived.is_none_or(|at| Month::of(at.date) >= wanted.from);
-        let is_of_kind = wanted.kind.is_none_or(|kind| kind == desk.kind());
-        in_hall && in_zone && is_of_kind && (was_in_use || of_desk.contains_key(&desk.id))
+        let in_zone = |zones: &Vec<ZoneId>| desk.zone.is_some_and(|zone| zones.contains(&zone));
+        (in_halls.as_ref()).is_none_or(|halls| halls.iter().any(|hall| hall.id == desk.hall))
+            && in_zones.as_ref().is_none_or(in_zone)
+            && wanted.kind.is_none_or(|kind| kind == desk.kind())
     };
-    let kinds = desks.iter().map(Desk::kind).collect();
-    let desks: BTreeMap<DeskId, Desk> = desks
-        .into_iter()
-        .filter(is_wanted)
-        .map(|desk| (desk.id, desk))
-        .collect();
-    let hours = Hours::of(&space, &zone_rules);
-    let first_day = Schedule::of(&space)?.date_of(since);
-    let monthly: Vec<(Month, BTreeMap<Option<ZoneId>, Minutes>)> = months
-        .iter()
-        .map(|(month, _)| (*month, hours.of_month(*month, first_day)))
-        .collect();
-
-    let mut of_months: Vec<(Month, Usage)> = Vec::with_capacity(months.len());
-    for ((month, row), (_, open)) in months.iter().zip(&monthly) {
-        let mut usage = Usage::default();
-        for (desk, counts) in row {
-            if desks.contains_key(desk) {
-                usage.counts.add(counts);
+    let (mut total, mut of_months) = (Usage::default(), Vec::new());
+    let (mut of_desks, mut of_zones) = (BTreeMap::new(), ByZone::new());
+    for (month, desks) in layout.usage(&Schedule::of(&space)?, since, &months) {
+        let mut of_month = Usage::default();
+        for DeskUsage { desk, usage } in desks {
+            kinds.insert(desk.kind());
+            if !is_wanted(&desk) {
+                continue;
             }
+            of_month.add(&usage);
+            let (ids, of_zone) = of_zones.entry((desk.hall, desk.zone)).or_default();
+            ids.insert(desk.id);
+            of_zone.add(&usage);
+            (of_desks.entry(desk.id))
+                .and_modify(|it: &mut DeskUsage| it.usage.add(&usage))
+                .or_insert(DeskUsage { desk, usage });
         }
-        for desk in desks.values() {
-            usage.open.add(&open[&hours.kind_of(desk)]);
-        }
-        of_months.push((*month, usage));
+        total.add(&of_month);
+        of_months.insert(0, (month, of_month));
     }
-    let mut open_of: BTreeMap<Option<ZoneId>, Minutes> = BTreeMap::new();
-    for (kind, open) in monthly.iter().flat_map(|(_, open)| open) {
-        open_of.entry(*kind).or_default().add(open);
-    }
-    let mut total = Usage::default();
-    let mut of_desks: Vec<DeskUsage> = desks
-        .into_values()
-        .map(|desk| {
-            let usage = Usage {
-                counts: of_desk.get(&desk.id).copied().unwrap_or_default(),
-                open: open_of
-                    .get(&hours.kind_of(&desk))
-                    .copied()
-                    .unwrap_or_default(),
-            };
-            total.add(&usage);
-            DeskUsage { desk, usage }
-        })
-        .collect();
-    let zones = by_zone(&halls, &of_desks);
-    of_desks.sort_by(|a, b| {
+    let mut desks = Vec::from_iter(of_desks.into_values());
+    desks.sort_by(|a, b| {
         let busy = b.usage.counts.minutes.cmp(&a.usage.counts.minutes);
         busy.then_with(|| a.desk.label.cmp(&b.desk.label))
             .then(a.desk.id.cmp(&b.desk.id))
     });
     Ok(Analytics {
+        zones: by_zone(&halls, &of_zones),
         space,
         from: wanted.from,
         to: wanted.to,
@@ -283,34 +239,25 @@ fn add_up(inputs: Inputs, wanted: &AnalyticsQuery) -> Result<Analytics, Failure>
         kinds,
         total,
         months: of_months,
-        zones,
-        desks: of_desks,
+        desks,
     })
 }
 
-fn by_zone(halls: &[Hall], desks: &[DeskUsage]) -> Vec<ZoneUsage> {
+/// The desks that were in each zone, or in no zone of a hall, and their usage.
+type ByZone = BTreeMap<(HallId, Option<ZoneId>), (BTreeSet<DeskId>, Usage)>;
+
+fn by_zone(halls: &[Hall], used: &ByZone) -> Vec<ZoneUsage> {
     let mut rows = Vec::new();
     for hall in halls {
-        let zones = hall
-            .zones
-            .iter()
-            .map(|zone| Some((zone.id, zone.name.clone())));
-        for zone in zones.chain([None]) {
-            let id = zone.as_ref().map(|(id, _)| *id);
-            let mut row = ZoneUsage {
-                hall: hall.id,
-                hall_name: hall.name.clone(),
-                zone,
-                desks: 0,
-                usage: Usage::default(),
-            };
-            let here = |used: &&DeskUsage| used.desk.hall == hall.id && used.desk.zone == id;
-            for used in desks.iter().filter(here) {
-                row.desks += 1;
-                row.usage.add(&used.usage);
-            }
-            if row.desks > 0 {
-                rows.push(row);
+        for zone in hall.zones.iter().map(Some).chain([None]) {
+            if let Some((desks, usage)) = used.get(&(hall.id, zone.map(|it| it.id))) {
+                rows.push(ZoneUsage {
+                    hall: hall.id,
+                    hall_name: hall.name.clone(),
+                    zone: zone.map(|it| (it.id, it.name.clone())),
+                    desks: desks.len(),
+                    usage: *usage,
+                });
             }
         }
     }
@@ -347,78 +294,4 @@ impl Usage {
 #[must_use]
 pub fn permille(part: u64, whole: u64) -> Option<u64> {
     (whole > 0).then(|| (part.saturating_mul(1_000) + whole / 2) / whole)
-}
-
-/// The hours of a space, and of the zones that have some of their own: each kind of hours is worked out once.
-struct Hours {
-    /// Maps each zone to the zone whose hours it uses. Zones with equal hours share one.
-    kinds: BTreeMap<ZoneId, ZoneId>,
-    variants: BTreeMap<Option<ZoneId>, Space>,
-}
-
-/// A zone's own opening hours, closures and slot length.
-type OwnHours<'a> = (
-    Option<&'a OpeningHours>,
-    Option<&'a Vec<Closure>>,
-    Option<u16>,
-);
-
-impl Hours {
-    fn of(space: &Space, rules: &BTreeMap<ZoneId, ZoneRules>) -> Hours {
-        let mut kinds = BTreeMap::new();
-        let mut known: Vec<(OwnHours<'_>, ZoneId)> = Vec::new();
-        let mut variants = BTreeMap::from([(None, space.clone())]);
-        for (zone, own) in rules {
-            let hours = (
-                own.opening_hours.as_ref(),
-                own.closures.as_ref(),
-                own.own_slot_minutes(),
-            );
-            if hours == (None, None, None) {
-                continue;
-            }
-            let same = known.iter().find(|(known, _)| *known == hours);
-            if let Some((_, kind)) = same {
-                kinds.insert(*zone, *kind);
-                continue;
-            }
-            known.push((hours, *zone));
-            kinds.insert(*zone, *zone);
-            variants.insert(Some(*zone), space.clone().for_zone(Some(own)));
-        }
-        Hours { kinds, variants }
-    }
-
-    fn kind_of(&self, desk: &Desk) -> Option<ZoneId> {
-        desk.zone.and_then(|zone| self.kinds.get(&zone).copied())
-    }
-
-    fn of_month(
-        &self,
-        month: Month,
-        first_day: Option<LocalDate>,
-    ) -> BTreeMap<Option<ZoneId>, Minutes> {
-        let variants = self.variants.iter();
-        variants
-            .map(|(kind, space)| (*kind, open_minutes(space, month, first_day)))
-            .collect()
-    }
-}
-
-/// The minutes of all slots of a month, from the space's first day on.
-fn open_minutes(space: &Space, month: Month, first_day: Option<LocalDate>) -> Minutes {
-    let mut open = Minutes::default();
-    let Ok(schedule) = Schedule::of(space) else {
-        return open;
-    };
-    for date in month.dates().filter(|date| Some(*date) >= first_day) {
-        let slots = schedule.slots(date);
-        for run in slots.chunk_by(|one, next| one.interval.ends() == next.interval.starts()) {
-            let (first, last) = (run[0].interval, run[run.len() - 1].interval);
-            if let Ok(run) = Interval::new(first.starts(), last.ends()) {
-                open.count(&schedule, run);
-            }
-        }
-    }
-    open
 }

@@ -36,6 +36,16 @@ impl Minutes {
         hours.for_each(|(mine, more)| *mine += more);
     }
 
+    /// Raises each figure to the minutes that were booked.
+    pub(super) fn cover(&mut self, booked: &Counts) {
+        self.all = self.all.max(booked.minutes);
+        let weekdays = self.by_weekday.iter_mut().zip(booked.by_weekday);
+        let hours = self.by_hour.iter_mut().zip(booked.by_hour);
+        weekdays
+            .chain(hours)
+            .for_each(|(mine, booked)| *mine = booked.max(*mine));
+    }
+
     /// Counts each minute of an interval under the weekday and hour that the clock shows then.
     pub(super) fn count(&mut self, schedule: &Schedule<'_>, interval: Interval) {
         let mut from = interval.starts();

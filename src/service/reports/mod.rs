@@ -2,4 +2,5 @@
 
 pub mod analytics;
 pub mod audit;
+mod capacity;
 pub mod minutes;

@@ -1,7 +1,7 @@
 //! Availability: the free desks and slots of a space on one local day, with a cache of responses.
 //!
-//! A slot that has started is not offered, and a desk without a free slot is left out. Nothing here promises that a free slot
-//! can be booked: that is decided when someone tries. The result does not depend on the caller: a slot in the buffer around a
+//! A slot that has started is not offered, nor one that is within the minimum notice or beyond the booking window. A desk without a
+//! free slot is left out. The result does not depend on the caller, so it knows no quota, and a slot in the buffer around a
 //! booking is not offered, although that booking's user may book it.
 
 use std::{
@@ -99,11 +99,23 @@ impl AvailabilityQuery {
         }
     }
 
-    fn takes_slot(&self, schedule: &Schedule<'_>, slot: &Slot) -> bool {
+    /// Keeps the slots within the wanted times. Where slots are so long that none is, those that overlap them.
+    fn retain_slots(&self, schedule: &Schedule<'_>, slots: &mut BTreeSet<Slot>) {
         // By the slot's last minute, since the clocks may change within it or at its end.
-        let last = schedule.clock(slot.interval.ends().minus_ms(1));
-        let end_minute = last.map_or(DAY_MINUTES, |last| last.minute + 1);
-        slot.local_minute >= self.from_minute && end_minute <= self.to_minute
+        let end_minute = |slot: &Slot| {
+            let last = schedule.clock(slot.interval.ends().minus_ms(1));
+            last.map_or(DAY_MINUTES, |last| last.minute + 1)
+        };
+        let is_within = |slot: &Slot| {
+            slot.local_minute >= self.from_minute && end_minute(slot) <= self.to_minute
+        };
+        if slots.iter().any(is_within) {
+            slots.retain(is_within);
+        } else {
+            slots.retain(|slot| {
+                slot.local_minute < self.to_minute && end_minute(slot) > self.from_minute
+            });
+        }
     }
 
     /// Rejects a hall or zone that is not among these halls, because a response without desks would suggest that all are taken.
@@ -269,13 +281,20 @@ fn free(
     let desks: Vec<_> = places.filter(|(_, desk)| is_wanted(desk)).collect();
     let zones: BTreeSet<ZoneId> = desks.iter().filter_map(|(_, desk)| desk.zone).collect();
     let schedule = Schedule::of(space)?;
-    let offered = |space: &Space| {
-        let offers_running = space.details.rules.offers_running_slot();
-        variant(space, wanted.date, |slot| {
-            let is_ahead = slot.interval.starts() > view.now;
-            (is_ahead || offers_running && slot.interval.contains(view.now))
-                && wanted.takes_slot(&schedule, slot)
-        })
+    // The moments at which a slot that is not listed becomes bookable, and one that is listed ceases to be.
+    let mut changes = Vec::new();
+    let mut offered = |space: &Space| {
+        let mut it = variant(space, wanted.date, |_| true)?;
+        wanted.retain_slots(&schedule, &mut it.slots);
+        changes.extend(it.bookable_from);
+        let is_in_window = it.bookable_from.is_none_or(|from| from <= view.now);
+        it.slots.retain(|slot| {
+            let starts = slot.interval.starts();
+            changes.push(starts.minus_ms(it.notice_ms).plus_ms(it.notice_ms.min(1)));
+            let is_ahead = starts > view.now && starts.ms_since(view.now) >= it.notice_ms;
+            is_in_window && (is_ahead || it.offers_running && slot.interval.contains(view.now))
+        });
+        Ok::<_, Failure>(it)
     };
     let as_space = offered(space)?;
     let mut variants = BTreeMap::new();
@@ -328,6 +347,7 @@ fn free(
                     .flat_map(|(_, it)| it.releases())
                     .map(|it| it.starts()),
             )
+            .chain(changes)
             .filter(|edge| *edge > view.now)
             .min(),
     };

@@ -50,6 +50,7 @@ impl Service {
             space: space.id,
             block: draft,
             cancel_bookings,
+            notice: Default::default(),
         };
         let (proposed, zone) = match found {
             Ok(space) => {

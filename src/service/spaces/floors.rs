@@ -17,7 +17,9 @@ use super::{
     names::{NAME_RETRIES, halls_named, have_names_changed, resolve_floor},
 };
 use crate::{
-    Admin, Consistency, Failure, Indexed, Proposed, ReadView, Service, Staff, Write, text,
+    Admin, Consistency, Failure, Indexed, Proposed, ReadView, Service, Staff, Write,
+    bookings::channel::Channel,
+    text,
     write::{into_proposed, outcome},
 };
 
@@ -75,6 +77,7 @@ impl Service {
         &self,
         admin: &Admin,
         write: &Write,
+        channel: Channel,
         name: &str,
         expected_revision: Option<u32>,
         change: impl Fn(SpaceDetails) -> Result<SpaceDetails, Failure>,
@@ -83,24 +86,26 @@ impl Service {
         let whole_key = write.dedup(self, actor);
         let mut attempt = 0_u8;
         let proposed = loop {
-            let details = match self.space_of(&Staff::from(*admin), name).await {
-                Ok(space) => change(space.details.clone())
-                    .and_then(|details| self.fit_for_zones(space.id, details))
-                    .map(|details| (space, details)),
-                Err(failure) => Err(failure),
-            };
+            let command = self
+                .space_of(&Staff::from(*admin), name)
+                .await
+                .and_then(|space| {
+                    let command = Command::PutSpace {
+                        space: Some(space.id),
+                        details: self.fit_for_zones(space.id, change(space.details)?)?,
+                        expected_revision: Some(
+                            expected_revision.unwrap_or(space.schedule_revision),
+                        ),
+                    };
+                    self.check_affected(admin, channel, space.id, &command)?;
+                    Ok(command)
+                });
             let dedup = match attempt {
                 0 => whole_key,
                 _ => whole_key.for_step(&[b"space", &[attempt]]),
             };
-            let proposed = match details {
-                Ok((space, details)) => {
-                    let revision = expected_revision.unwrap_or(space.schedule_revision);
-                    let command = Command::PutSpace {
-                        space: Some(space.id),
-                        details,
-                        expected_revision: Some(revision),
-                    };
+            let proposed = match command {
+                Ok(command) => {
                     self.propose_as(&write.context, actor, dedup, write.fingerprint, command)
                         .await
                 }
@@ -131,6 +136,7 @@ impl Service {
         });
         let changed = changed.await?;
         self.recount_bookings().await;
+        self.review_bookings().await;
         Ok(changed)
     }
 
@@ -175,6 +181,7 @@ impl Service {
         &self,
         admin: &Admin,
         write: &Write,
+        channel: Channel,
         (space, hall): (&str, Option<&str>),
         draft: FloorDraft,
         expected_version: Option<u32>,
@@ -191,18 +198,23 @@ impl Service {
             let rules = query::zone_rules_of_space(view.store, space.id);
             keep_left_out(&mut floor, &desks, &rules);
             let hall = old.map(|old| old.id);
-            Ok(Command::PutFloor {
+            let command = Command::PutFloor {
                 space: space.id,
                 hall,
                 floor,
                 expected_version,
                 names_seen: self
                     .names_seen(|| query::names_digest(view.store, Some(space.id), hall)),
-            })
+            };
+            Ok((space.id, command))
         };
         let mut retries = 0;
         let proposed = loop {
-            let command = self.read_as_admin(admin, prepare).await?.value;
+            let prepared: Result<_, Failure> = self.read_as_admin(admin, prepare).await?.value;
+            let command = prepared.and_then(|(space, command)| {
+                self.check_affected(admin, channel, space, &command)?;
+                Ok(command)
+            });
             match self.propose_or_replay(admin.actor(), write, command).await {
                 Err(failure) if have_names_changed(&failure) && retries < NAME_RETRIES => {
                     retries += 1;
@@ -211,10 +223,12 @@ impl Service {
             }
         };
         let id = outcome!(proposed, Hall { id, .. } => id)?.value;
-        self.after(&proposed, |view| {
+        let saved = self.after(&proposed, |view| {
             query::hall(view.store, id).map(|hall| floor(view, hall))
-        })
-        .await
+        });
+        let saved = saved.await?;
+        self.review_bookings().await;
+        Ok(saved)
     }
 
     /// A desk.
@@ -237,13 +251,20 @@ impl Service {
         &self,
         admin: &Admin,
         write: &Write,
+        channel: Channel,
         desk: DeskId,
         active: bool,
     ) -> Result<Indexed<Desk>, Failure> {
         let command = Command::SetDeskActive { desk, active };
+        if let Some(known) = self.read_local(|view| query::desk(view.store, desk))?.value {
+            self.check_affected(admin, channel, known.space, &command)?;
+        }
         let proposed = self.propose(admin.actor(), write, command).await?;
-        self.after(&proposed, |view| query::desk(view.store, desk))
-            .await
+        let switched = self
+            .after(&proposed, |view| query::desk(view.store, desk))
+            .await?;
+        self.review_bookings().await;
+        Ok(switched)
     }
 
     /// Checks that the details still allow a booking in each zone, whose rules override some of the space's. A concurrent

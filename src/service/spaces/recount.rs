@@ -3,49 +3,30 @@
 //! The request that changes the time zone takes the first steps, which in most clusters are all. The leader takes the rest.
 
 use mesto_booking::{
-    Actor, Command,
+    Command,
     format::Since,
     query,
     spaces::recount::{MAX_STEP_BOOKINGS, Progress, Step},
 };
 
 use super::schedule::Schedule;
-use crate::{Context, Failure, ReadView, Service, Write};
+use crate::{ReadView, Service};
 
 /// How many bookings, of any space, one step examines.
 const STEP_RECORDS: usize = 1_000;
-/// How many steps are taken in a row, so that a request gets its response and the leader gets back to its timers.
-const STEPS_IN_A_ROW: usize = 16;
 /// How many recounts are tried, of which this node may not know the time zone.
 const RECOUNTS_TRIED: usize = 8;
 
 impl Service {
-    /// Takes some steps of the recounts that are due. After a failure, the leader's next poll continues.
+    /// Takes some steps of the recounts that are due.
     #[crate::boxed]
     pub async fn recount_bookings(&self) {
-        if let Err(failure) = self.take_recount_steps().await {
-            tracing::debug!(?failure, "a recount failed; it will be retried");
-        }
-    }
-
-    async fn take_recount_steps(&self) -> Result<(), Failure> {
-        for _ in 0..STEPS_IN_A_ROW {
-            let next = self.read_local(|view| {
-                let mut due = query::recounts(view.store, RECOUNTS_TRIED).into_iter();
-                due.find_map(|progress| next_step(view, progress))
-            });
-            let Some(step) = next?.value else {
-                break;
-            };
-            let write = Write::unkeyed(&Context::new("recount"));
-            let command = Command::Recount { since: Since, step };
-            let index = self.propose(Actor::System, &write, command).await?.index;
-            // The next read must see this proposal's effect.
-            self.replica
-                .wait_applied(index, self.read_deadline())
-                .await?;
-        }
-        Ok(())
+        self.take_steps("recount", |view| {
+            let mut due = query::recounts(view.store, RECOUNTS_TRIED).into_iter();
+            let step = due.find_map(|progress| next_step(view, progress))?;
+            Some(Command::Recount { since: Since, step })
+        })
+        .await;
     }
 }
 

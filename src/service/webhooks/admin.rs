@@ -66,6 +66,8 @@ pub struct Message {
     pub event: Event,
     /// The user that the message concerns, if any.
     pub user: Option<UserId>,
+    /// Whether it is one half of a move to another space.
+    pub is_move: bool,
 }
 
 /// Up to where the dispatcher has found before that there is nothing for a webhook.
@@ -381,21 +383,25 @@ fn due(
 }
 
 fn message(view: &ReadView<'_>, id: MessageId, event: Event) -> Message {
-    let user = match &event.kind {
-        EventKind::WaitJoined { user, .. }
-        | EventKind::WaitLeft { user, .. }
-        | EventKind::WaitEnded { user, .. }
-        | EventKind::Promoted { user, .. }
-        | EventKind::HeldFor { user, .. }
-        | EventKind::HoldConfirmed { user, .. }
-        | EventKind::HoldExpired { user, .. } => Some(*user),
-        kind => kind
-            .booking()
-            .and_then(|booking| query::booking(view.store, booking))
-            .filter(|booking| !booking.is_anonymous())
-            .map(|booking| booking.user),
+    let of_booking =
+        || query::booking(view.store, event.kind.booking()?).filter(|it| !it.is_anonymous());
+    let user = event.kind.account().or_else(|| Some(of_booking()?.user));
+    // A move to another space is a cancellation in the one, and then a booking in the other.
+    let beside = match event.kind {
+        EventKind::Cancelled { .. } => event.ordinal.checked_add(1),
+        EventKind::Booked { .. } => event.ordinal.checked_sub(1),
+        _ => None,
     };
-    Message { id, event, user }
+    let beside = beside
+        .and_then(|it| query::event_of_message(view.store, MessageId::assigned(event.index, it)));
+    let is_move = beside
+        .is_some_and(|it| it.kind.booking() == event.kind.booking() && it.space != event.space);
+    Message {
+        id,
+        event,
+        user,
+        is_move,
+    }
 }
 
 /// After how long to try again: five seconds, then three times as long each time, with up to a quarter more by chance.

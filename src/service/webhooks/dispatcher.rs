@@ -248,7 +248,7 @@ async fn deliver(
     due: &Due,
     message: &Message,
 ) -> Result<(), DeliveryError> {
-    let body = write(&message.event, message.user);
+    let body = write(&message.event, message.user, message.is_move);
     let post = Post {
         id: message.id,
         url: due.url.clone(),

@@ -26,7 +26,7 @@ pub struct Signed {
 ///
 /// Times are in UTC, since a space may get another time zone between two attempts.
 #[must_use]
-pub fn write(event: &Event, user: Option<UserId>) -> String {
+pub fn write(event: &Event, user: Option<UserId>, is_move: bool) -> String {
     let utc = "UTC".parse().expect("UTC is the name of a time zone");
     let mut data = match &event.kind {
         EventKind::Webhook(it) => json!({"webhook": it.webhook.to_string()}),
@@ -39,6 +39,9 @@ pub fn write(event: &Event, user: Option<UserId>) -> String {
     };
     if let Value::Object(members) = &mut data {
         members.remove("type");
+        if is_move {
+            members.insert("moved".to_owned(), true.into());
+        }
         members.insert("index".to_owned(), event.index.into());
         members.insert("ordinal".to_owned(), event.ordinal.into());
         members.insert("actor".to_owned(), actor.into());
@@ -105,7 +108,7 @@ mod tests {
             interval: Interval::new(Instant::from_ms(from), Instant::from_ms(to))
                 .expect("in order"),
         });
-        let body: Value = serde_json::from_str(&write(&booked, None)).expect("JSON");
+        let body: Value = serde_json::from_str(&write(&booked, None, false)).expect("JSON");
         let expected = json!({
             "type": "booked", "timestamp": "2026-03-02T06:30:00Z", "data": {
                 "index": 7, "ordinal": 1, "space": "spc_0000000006000", "actor": "user",
@@ -118,7 +121,7 @@ mod tests {
         let webhook = WebhookId::from_number(9 << 16);
         let what = WebhookAction::Pinged;
         let ping = event(EventKind::Webhook(WebhookEvent { webhook, what }));
-        let body: Value = serde_json::from_str(&write(&ping, None)).expect("JSON");
+        let body: Value = serde_json::from_str(&write(&ping, None, false)).expect("JSON");
         assert_eq!(
             (&body["type"], &body["data"]["webhook"]),
             (&json!("ping"), &json!("whk_000000000j000"))

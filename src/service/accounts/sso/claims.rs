@@ -77,6 +77,7 @@ impl Claims {
             plan,
             team: Added(None),
             signed_in_as,
+            invite: Default::default(),
             subject: self.subject.clone(),
         }
     }

@@ -4,9 +4,11 @@ use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use mesto_booking::{
     accounts::sso::Assertion,
     codec,
+    format::Added,
     ids::{KeyId, ProviderId},
     query,
     secret::KeySecret,
+    secret::TokenHash,
 };
 use serde::{Deserialize, Serialize};
 
@@ -26,6 +28,8 @@ pub struct Started {
     pub(super) expires_at_ms: u64,
     /// The provider's assertion, once it has been received.
     pub(super) assertion: Option<Assertion>,
+    /// The invitation whose link it began with.
+    pub(super) invite: Added<9, TokenHash>,
 }
 
 impl Started {

@@ -9,6 +9,7 @@ use mesto_booking::{
         second_factor::FactorProof,
         sso::{Assertion, Denial, MAX_SUBJECT_BYTES, Provider, ProviderSignIn, SsoCommand},
     },
+    format::{self, Added},
     ids::UserId,
     query::{self, MAX_PAGE_ITEMS, SsoAccount},
     text::{ClientLabel, Name},
@@ -29,11 +30,13 @@ use crate::{
 pub const SIGN_IN_TTL_S: u64 = 15 * 60;
 
 /// How people can sign in.
-#[derive(Debug, Clone)]
+#[derive(Clone)]
 pub struct SignInMethods {
     pub passwords: bool,
     /// The number and the name of each provider.
     pub providers: Vec<(u8, Name)>,
+    /// The token of the invitation that the person holds.
+    pub invite: Option<String>,
 }
 
 /// The query with which a provider sends the browser back.
@@ -56,6 +59,8 @@ pub enum Stopped {
     /// The sign-in needs an address, and the claims give none.
     NoAddress(NoAddress),
     Denied(Denial),
+    /// The browser is signed in to another account than the one for this address.
+    OtherAccount(Option<mesto_booking::text::Email>),
     /// The account has two-factor authentication; the sign-in continues with a code.
     CodeNeeded,
     Failed(Failure),
@@ -96,6 +101,7 @@ impl Service {
     ) -> Result<Indexed<SignInMethods>, Failure> {
         self.read(None, consistency, |view| SignInMethods {
             passwords: query::allows_passwords(view.store),
+            invite: None,
             providers: query::providers(view.store)
                 .into_iter()
                 .map(|it| (it.number, it.settings.name))
@@ -152,7 +158,9 @@ impl Service {
         number: u8,
         origin: &str,
         next: &str,
+        invite: Option<&str>,
     ) -> Result<(Started, String), Stopped> {
+        let invite = invite.filter(|_| self.replica.format() >= format::since::EMAILED_INVITES);
         let provider = self.provider_numbered(number).await?;
         let started = Started {
             next: next.to_owned(),
@@ -162,6 +170,7 @@ impl Service {
             seed: random(self.entropy()),
             expires_at_ms: self.now_ms() + SIGN_IN_TTL_S * 1_000,
             assertion: None,
+            invite: Added(invite.map(crate::accounts::email_links::parsed)),
         };
         let url =
             self.provider_client
@@ -223,11 +232,17 @@ impl Service {
             return Err(ProviderError::new("its subject is empty or longer than 255 bytes").into());
         }
         let mut assertion = claims.assertion(&provider, signed_in_as);
+        assertion.invite = started.invite;
         let account = self.read_local(|view| query::sso_account(view.store, view.now, &assertion));
         let (account, settings) = (account?.value, &provider.settings);
         if account == Err(Denial::EmailUnverified) {
             let address = claims.address(&settings.issuer, settings.trusts_unverified_emails());
             address.map_err(Stopped::NoAddress)?;
+        }
+        if let Ok(found) = &account
+            && signed_in_as.is_some_and(|own| found.existing().is_none_or(|it| it.id != own))
+        {
+            return Err(Stopped::OtherAccount(assertion.email));
         }
         if let Some(path) = &settings.team_claim.0 {
             let own = match &account {
@@ -269,7 +284,11 @@ impl Service {
         // The key belongs to the sign-in and the fingerprint to the attempt, so a replayed cookie opens no second session.
         let dedup = DedupKey::for_anonymous("sign-in through a provider", &started.state());
         let fingerprint = Fingerprint::of(&[&attempt.refresh_token.hash()]);
-        let proposed = match self.stored_reply(dedup, fingerprint).await? {
+        let stored = self.stored_reply(dedup, fingerprint).await?;
+        let before = self
+            .read_local(|view| query::sso_account(view.store, view.now, assertion))?
+            .value;
+        let proposed = match stored {
             Some(reply) => into_proposed(reply)?,
             None => {
                 let command =
@@ -281,6 +300,10 @@ impl Service {
         let (id, user) = outcome!(proposed, Session { id, user, .. } => (id, user))?.value;
         let user = self.find(proposed.index, |view| query::user(view.store, user));
         let user = user.await.map_err(Failure::after)?;
+        // The account may have followed the provider to a new address.
+        if let Some(before) = before.as_ref().ok().and_then(SsoAccount::existing) {
+            self.tell_old_address(before);
+        }
         let access_token = self.access_token(&signing_key, user.id, id)?;
         Ok(self.signed_in(access_token, attempt.refresh_token.clone(), user))
     }
@@ -346,7 +369,7 @@ impl Service {
     }
 
     /// An active administrator other than this one.
-    async fn other_admin(&self, than: UserId) -> Result<Option<UserId>, Failure> {
+    pub(crate) async fn other_admin(&self, than: UserId) -> Result<Option<UserId>, Failure> {
         let mut after = None;
         loop {
             let page = self

@@ -211,6 +211,7 @@ impl Service {
             let (space, is_new) = work.put_details(&plan).await?;
             let whole = work.finish(space, &plan.halls).await?;
             self.recount_bookings().await;
+            self.review_bookings().await;
             Ok((whole, is_new))
         };
         put.await.map_err(|failure| work.failed(failure))

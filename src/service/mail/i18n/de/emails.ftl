@@ -160,3 +160,45 @@ address-changed =
 
     Wenn Sie diese Änderung nicht erwartet haben, wenden Sie sich an das Team Ihres Standorts.
 address-changed-action = Anmelden
+
+## Edits of the floor plan, and groups
+
+unavailable-subject = Ihre Buchung ist nicht wie geplant nutzbar
+unavailable = Eine Änderung durch das Team betrifft diese Buchung. Sie ist nicht storniert. Wer sie gebucht hat, kann sie ohne Frist verschieben oder stornieren.
+note-out-of-service = Dieser Platz ist außer Betrieb.
+note-closed = Der Standort ist in dieser Zeit ganz oder teilweise geschlossen.
+changed-place = Der Platz dieser Buchung hat einen neuen Namen oder ist wieder nutzbar. Die Buchung gilt wie folgt:
+group-booked-subject = Gruppenbuchung bestätigt
+group-booked =
+    Sie haben { $place } für andere gebucht: { $when }. Hier können Sie die Gruppe ansehen oder stornieren:
+
+    { $link }
+group-booked-action = Gruppe ansehen
+
+## An account's security
+
+security-subject = { $brand }: { $what }
+security =
+    { $what }.{ $ended }
+
+    Wenn Sie das nicht erwartet haben, wenden Sie sich sofort an das Team Ihres Standorts. Ihr Konto können Sie hier prüfen:
+
+    { $link }
+security-action = Konto prüfen
+security-changed = Ihr Konto wurde geändert
+security-password-changed = Ihr Passwort wurde geändert
+security-password-set = Ihr Passwort wurde vom Team geändert
+security-password-removed = Ihr Passwort wurde entfernt, weil Sie sich mit einem Firmenkonto angemeldet haben
+security-factor-on = Die Zwei-Faktor-Authentifizierung wurde eingeschaltet
+security-factor-off = Die Zwei-Faktor-Authentifizierung wurde ausgeschaltet
+security-factor-removed = Die Zwei-Faktor-Authentifizierung wurde vom Team ausgeschaltet
+security-ended-feed = Ihr Kalenderabo ist beendet: Erstellen Sie im Profil einen neuen Link und abonnieren Sie ihn.
+security-ended-tokens = API-Tokens aus der Zeit vor der Bestätigung Ihrer Adresse sind beendet.
+security-ended-factor = Die Zwei-Faktor-Authentifizierung ist aus, weil Ihre Adresse nicht bestätigt war. Sie können sie wieder einschalten.
+security-ended-providers = Firmenkonten mit einer früheren Adresse melden Sie nicht mehr an.
+suspended-subject = Ihr Konto bei { $brand } ist gesperrt
+suspended =
+    Das Team hat Ihr Konto gesperrt. Sie können sich weder anmelden noch buchen. Wenden Sie sich bei Fragen an das Team Ihres Standorts:
+
+    { $link }
+suspended-action = Website öffnen

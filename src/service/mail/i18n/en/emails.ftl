@@ -160,3 +160,45 @@ address-changed =
 
     If you did not expect this change, contact the staff of your space.
 address-changed-action = Sign in
+
+## Edits of the floor plan, and groups
+
+unavailable-subject = Your booking cannot be used as planned
+unavailable = Staff have made a change that affects this booking. It is not cancelled. Whoever made it can move or cancel it, and no deadline applies.
+note-out-of-service = This place is out of service.
+note-closed = The space is closed for some or all of this time.
+changed-place = The place of this booking has a new name, or can be used again. The booking stands as follows:
+group-booked-subject = Group booking confirmed
+group-booked =
+    You have booked { $place } for others: { $when }. See or cancel the group here:
+
+    { $link }
+group-booked-action = View the group
+
+## An account's security
+
+security-subject = { $brand }: { $what }
+security =
+    { $what }.{ $ended }
+
+    If you did not expect this, contact the staff of your space at once. You can review your account here:
+
+    { $link }
+security-action = Review your account
+security-changed = Your account was changed
+security-password-changed = Your password was changed
+security-password-set = Your password was changed by staff
+security-password-removed = Your password was removed, because you signed in with a company account
+security-factor-on = Two-factor authentication was turned on
+security-factor-off = Two-factor authentication was turned off
+security-factor-removed = Two-factor authentication was turned off by staff
+security-ended-feed = Your calendar feed has ended: create a new link in your profile, and subscribe again.
+security-ended-tokens = API tokens from before your address was verified have ended.
+security-ended-factor = Two-factor authentication is off, because your address had not been verified. You can turn it on again.
+security-ended-providers = Company accounts with a former address no longer sign you in.
+suspended-subject = Your { $brand } account is suspended
+suspended =
+    Staff have suspended your account, so you cannot sign in or book. If you have questions, contact the staff of your space:
+
+    { $link }
+suspended-action = Open the site

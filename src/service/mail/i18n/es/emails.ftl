@@ -160,3 +160,45 @@ address-changed =
 
     Si no esperabas este cambio, contacta con el personal de tu espacio.
 address-changed-action = Iniciar sesión
+
+## Edits of the floor plan, and groups
+
+unavailable-subject = Su reserva no se puede usar como estaba previsto
+unavailable = El personal ha hecho un cambio que afecta a esta reserva. No está cancelada. Quien la hizo puede moverla o cancelarla sin plazo.
+note-out-of-service = Este puesto está fuera de servicio.
+note-closed = El espacio está cerrado durante todo este tiempo o parte de él.
+changed-place = El puesto de esta reserva tiene otro nombre o vuelve a estar disponible. La reserva queda así:
+group-booked-subject = Reserva de grupo confirmada
+group-booked =
+    Ha reservado { $place } para otras personas: { $when }. Aquí puede ver o cancelar el grupo:
+
+    { $link }
+group-booked-action = Ver el grupo
+
+## An account's security
+
+security-subject = { $brand }: { $what }
+security =
+    { $what }.{ $ended }
+
+    Si no lo esperaba, contacte de inmediato con el personal de su espacio. Puede revisar su cuenta aquí:
+
+    { $link }
+security-action = Revisar su cuenta
+security-changed = Su cuenta ha cambiado
+security-password-changed = Su contraseña ha cambiado
+security-password-set = El personal ha cambiado su contraseña
+security-password-removed = Su contraseña se eliminó porque entró con una cuenta de empresa
+security-factor-on = Se activó la autenticación en dos pasos
+security-factor-off = Se desactivó la autenticación en dos pasos
+security-factor-removed = El personal desactivó la autenticación en dos pasos
+security-ended-feed = Su suscripción de calendario ha terminado: cree un enlace nuevo en su perfil y vuelva a suscribirse.
+security-ended-tokens = Los tokens de API anteriores a la verificación de su dirección ya no valen.
+security-ended-factor = La autenticación en dos pasos está desactivada porque su dirección no estaba verificada. Puede volver a activarla.
+security-ended-providers = Las cuentas de empresa con una dirección anterior ya no le dan acceso.
+suspended-subject = Su cuenta de { $brand } está suspendida
+suspended =
+    El personal ha suspendido su cuenta, así que no puede entrar ni reservar. Si tiene preguntas, contacte con el personal de su espacio:
+
+    { $link }
+suspended-action = Abrir el sitio

@@ -163,3 +163,45 @@ address-changed =
 
     Si vous n’attendiez pas ce changement, contactez l’équipe de votre espace.
 address-changed-action = Se connecter
+
+## Edits of the floor plan, and groups
+
+unavailable-subject = Votre réservation ne peut pas être utilisée comme prévu
+unavailable = L’équipe a fait une modification qui touche cette réservation. Elle n’est pas annulée. Son auteur peut la déplacer ou l’annuler sans délai.
+note-out-of-service = Cette place est hors service.
+note-closed = L’espace est fermé pendant tout ou partie de cette période.
+changed-place = La place de cette réservation a un nouveau nom, ou est de nouveau utilisable. La réservation est la suivante :
+group-booked-subject = Réservation de groupe confirmée
+group-booked =
+    Vous avez réservé { $place } pour d’autres : { $when }. Consultez ou annulez le groupe ici :
+
+    { $link }
+group-booked-action = Voir le groupe
+
+## An account's security
+
+security-subject = { $brand } : { $what }
+security =
+    { $what }.{ $ended }
+
+    Si vous ne vous y attendiez pas, contactez tout de suite l’équipe de votre espace. Vous pouvez vérifier votre compte ici :
+
+    { $link }
+security-action = Vérifier votre compte
+security-changed = Votre compte a été modifié
+security-password-changed = Votre mot de passe a été changé
+security-password-set = Votre mot de passe a été changé par l’équipe
+security-password-removed = Votre mot de passe a été supprimé après une connexion avec un compte d’entreprise
+security-factor-on = L’authentification à deux facteurs a été activée
+security-factor-off = L’authentification à deux facteurs a été désactivée
+security-factor-removed = L’authentification à deux facteurs a été désactivée par l’équipe
+security-ended-feed = Votre flux de calendrier a pris fin : créez un nouveau lien dans votre profil et réabonnez-vous.
+security-ended-tokens = Les jetons d’API antérieurs à la vérification de votre adresse ont pris fin.
+security-ended-factor = L’authentification à deux facteurs est désactivée, car votre adresse n’était pas vérifiée. Vous pouvez la réactiver.
+security-ended-providers = Les comptes d’entreprise liés à une ancienne adresse ne vous connectent plus.
+suspended-subject = Votre compte { $brand } est suspendu
+suspended =
+    L’équipe a suspendu votre compte : vous ne pouvez ni vous connecter ni réserver. Pour toute question, contactez l’équipe de votre espace :
+
+    { $link }
+suspended-action = Ouvrir le site

@@ -1,0 +1,172 @@
+//! A bulk cancel that keeps the time closed.
+//!
+//! It is a series of blocks that cancel the bookings in their way. Each is one log entry, so a freed desk is never open to the waitlist.
+//! A block that is refused is split: around the bookings that have started, or in half if it has too many in its way.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use mesto_booking::{
+    Command, Instant, Interval, Refusal, Store,
+    bookings::bulk_cancel::MAX_BULK_CANCEL_DAYS,
+    format::Added,
+    ids::{DeskId, SpaceId},
+    instant::DAY_MS,
+    query,
+    reply::Invalid,
+    spaces::block::{BlockDraft, InTheWay, MAX_BLOCKED_DESK_DAYS, MAX_DESKS_PER_BLOCK},
+};
+
+use super::booking_list::NewBulkCancel;
+use crate::{Failure, Indexed, Service, Staff, Write, write::outcome};
+
+/// The desks and the time of one block.
+struct Part {
+    desks: Vec<DeskId>,
+    interval: Interval,
+}
+
+impl Service {
+    /// Returns how many bookings were cancelled.
+    pub(super) async fn cancel_and_block(
+        &self,
+        staff: &Staff,
+        write: &Write,
+        space: SpaceId,
+        wanted: &NewBulkCancel,
+    ) -> Result<Indexed<u32>, Failure> {
+        let found = self.read_local(|view| first_parts(view.store, space, wanted))?;
+        let (mut parts, index) = (found.value?, found.index);
+        let (actor, mut done) = (staff.actor(), None::<Indexed<u32>>);
+        let whole_key = write.dedup(self, actor);
+        let mut is_first = true;
+        while let Some(part) = parts.pop() {
+            let command = Command::CreateBlock {
+                space,
+                block: BlockDraft {
+                    desks: part.desks.iter().copied().collect(),
+                    interval: part.interval,
+                    reason: wanted
+                        .notice
+                        .as_ref()
+                        .and_then(|it| it.as_str().parse().ok()),
+                },
+                cancel_bookings: true,
+                notice: Added(wanted.notice.clone()),
+            };
+            let name = mesto_booking::codec::encode(&(&part.desks, part.interval));
+            let key = if is_first {
+                whole_key
+            } else {
+                whole_key.for_step(&[&name])
+            };
+            match self
+                .propose_as(&write.context, actor, key, write.fingerprint, command)
+                .await
+            {
+                Ok(proposed) => {
+                    let before = done.map_or(0, |it| it.value);
+                    done = Some(
+                        outcome!(proposed, Blocked { bookings_cancelled, .. } => before + bookings_cancelled)?,
+                    );
+                }
+                Err(failure) => match failure.refusal() {
+                    Some(Refusal::BookingsInTheWay { bookings, more }) => {
+                        parts.extend(part.split(bookings, *more, Instant::from_ms(self.now_ms())));
+                    }
+                    Some(Refusal::InThePast) if !is_first => {}
+                    _ if done.is_some() => return Err(failure.after()),
+                    _ => return Err(failure),
+                },
+            }
+            is_first = false;
+        }
+        Ok(done.unwrap_or(Indexed { value: 0, index }))
+    }
+}
+
+/// The selected desks, in parts that a block can hold.
+fn first_parts(
+    store: &dyn Store,
+    space: SpaceId,
+    wanted: &NewBulkCancel,
+) -> Result<Vec<Part>, Failure> {
+    let (interval, halls) = (wanted.interval, query::halls(store, space));
+    if interval.length_ms() > MAX_BULK_CANCEL_DAYS * DAY_MS {
+        return Err(Failure::refused(
+            Refusal::Invalid(Invalid::BulkCancelLength),
+            0,
+        ));
+    }
+    let all = query::desks_of_space(store, space);
+    if !wanted
+        .desks
+        .iter()
+        .all(|id| all.iter().any(|it| it.id == *id))
+    {
+        return Err(Failure::NotFound("desk"));
+    }
+    if wanted
+        .hall
+        .is_some_and(|id| halls.iter().all(|it| it.id != id))
+    {
+        return Err(Failure::NotFound("hall"));
+    }
+    let mut zones = halls.iter().flat_map(|hall| &hall.zones);
+    if wanted.zone.is_some_and(|id| zones.all(|it| it.id != id)) {
+        return Err(Failure::NotFound("zone"));
+    }
+    let selected = all.iter().filter(|desk| {
+        !desk.is_archived()
+            && wanted.hall.is_none_or(|hall| desk.hall == hall)
+            && wanted.zone.is_none_or(|zone| desk.zone == Some(zone))
+            && (wanted.desks.is_empty() || wanted.desks.contains(&desk.id))
+    });
+    let desks = Vec::from_iter(selected.map(|desk| desk.id));
+    let most = MAX_BLOCKED_DESK_DAYS / (interval.length_ms().div_ceil(DAY_MS) + 1);
+    let most = usize::try_from(most).map_or(MAX_DESKS_PER_BLOCK, |it| it.min(MAX_DESKS_PER_BLOCK));
+    Ok(Vec::from_iter(desks.chunks(most).map(|desks| Part {
+        desks: desks.to_vec(),
+        interval,
+    })))
+}
+
+impl Part {
+    /// Smaller parts, for a block that was refused because of these bookings.
+    fn split(&self, in_the_way: &[InTheWay], has_more: bool, now: Instant) -> Vec<Self> {
+        let (starts, ends) = (self.interval.starts(), self.interval.ends());
+        let part = |desks: Vec<DeskId>, from, to| {
+            let interval = Interval::new(from, to).ok().filter(|_| !desks.is_empty())?;
+            Some(Self { desks, interval })
+        };
+        // Only a booking that has started refuses a block with few, whatever this node's clock says.
+        let first = in_the_way.first().filter(|_| !has_more);
+        let now = first.map_or(now, |it| now.max(it.interval.starts()));
+        let started = in_the_way.iter().filter(|it| it.interval.starts() <= now);
+        let started: BTreeMap<DeskId, Instant> =
+            started.map(|it| (it.desk, it.interval.ends())).collect();
+        let parts = if !started.is_empty() {
+            let free_from = |desk: &DeskId| started.get(desk).copied().unwrap_or(starts);
+            let times: BTreeSet<Instant> = self.desks.iter().map(free_from).collect();
+            Vec::from_iter(times.into_iter().map(|from| {
+                let desks = self
+                    .desks
+                    .iter()
+                    .copied()
+                    .filter(|it| free_from(it) == from);
+                part(desks.collect(), from, ends)
+            }))
+        } else if let [desk] = self.desks[..] {
+            let middle = in_the_way
+                .get(in_the_way.len() / 2)
+                .map_or(ends, |it| it.interval.starts());
+            vec![
+                part(vec![desk], starts, middle),
+                part(vec![desk], middle, ends),
+            ]
+        } else {
+            let halves = self.desks.chunks(self.desks.len().div_ceil(2));
+            Vec::from_iter(halves.map(|desks| part(desks.to_vec(), starts, ends)))
+        };
+        parts.into_iter().flatten().collect()
+    }
+}

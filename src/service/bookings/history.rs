@@ -1,0 +1,107 @@
+//! A member's list of their own bookings, by creation or by start.
+
+use mesto_booking::{
+    Actor, Command, Instant,
+    bookings::booking::BookingStatus,
+    format::{self, Since},
+    ids::UserId,
+    query::{self, BookingFilter, Page},
+};
+
+use super::{
+    booking_list::{Next, Order},
+    shown::ShownBooking,
+};
+use crate::{Caller, Consistency, Failure, Indexed, ReadView, Service};
+
+/// A selection of a user's bookings.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Listing {
+    pub status: Option<BookingStatus>,
+    /// Ending after this.
+    pub from: Option<Instant>,
+    /// Starting before this.
+    pub to: Option<Instant>,
+    pub order: Order,
+    pub limit: usize,
+}
+
+impl Listing {
+    /// The first page of those with a status, or of all, newest first.
+    #[must_use]
+    pub const fn newest(status: Option<BookingStatus>, limit: usize) -> Self {
+        Self {
+            status,
+            from: None,
+            to: None,
+            order: Order::Newest(None),
+            limit,
+        }
+    }
+
+    pub(crate) fn filter(self) -> BookingFilter {
+        BookingFilter {
+            status: self.status,
+            from: self.from,
+            to: self.to,
+            ..BookingFilter::default()
+        }
+    }
+}
+
+impl Service {
+    /// The caller's bookings, and where the next page begins.
+    #[crate::boxed]
+    pub async fn bookings(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        listing: Listing,
+    ) -> Result<Indexed<(Vec<ShownBooking>, Option<Next>)>, Failure> {
+        self.read_own(caller, consistency, |view| page(view, caller.user, listing))
+            .await
+    }
+
+    /// Takes some steps of indexing the bookings from before format 9. Until that is done, a list by start reads all of its user's.
+    #[crate::boxed]
+    pub async fn index_history(&self) {
+        self.take_steps("history", |view| {
+            let is_due = format::indexes_history(view.format)
+                && !query::is_history_indexed(view.store)
+                && query::head(view.store).totals.users > 0;
+            is_due.then_some(Command::IndexHistory { since: Since })
+        })
+        .await;
+    }
+}
+
+/// A page of a user's bookings, for their list and for their export.
+pub(crate) fn page(
+    view: &ReadView<'_>,
+    user: UserId,
+    listing: Listing,
+) -> (Vec<ShownBooking>, Option<Next>) {
+    let Listing { status, limit, .. } = listing;
+    let filter = BookingFilter {
+        user: Some(user),
+        ..listing.filter()
+    };
+    let (items, next) = match listing.order {
+        Order::Newest(before) => {
+            let Page { items, next } = if (listing.from, listing.to) == (None, None) {
+                query::bookings_of_user(view.store, user, status, before, limit, view.now)
+            } else {
+                query::bookings_newest(view.store, &filter, before, limit, view.now)
+            };
+            (items, next.map(Next::Newest))
+        }
+        Order::Start(past) | Order::LatestStart(past) => {
+            let order = listing.order.direction();
+            let Page { items, next } =
+                query::history(view.store, &filter, order, past, limit, view.now);
+            (items, next.map(Next::Start))
+        }
+    };
+    let show = |booking| view.show(booking, Actor::Member(user));
+    (items.iter().map(show).collect(), next)
+}

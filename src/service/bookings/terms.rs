@@ -1,0 +1,52 @@
+//! The terms that a member accepts by booking.
+
+use mesto_booking::{
+    Instant, Interval,
+    ids::{DeskId, SpaceId},
+    instant::{DAY_MS, MINUTE_MS},
+    query,
+};
+
+use crate::Service;
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Terms {
+    /// How long before its start a booking must be cancelled.
+    pub cancel_notice_ms: u64,
+    /// How long after its start it is released, unless somebody has checked in.
+    pub check_in_within_ms: Option<u64>,
+}
+
+impl Service {
+    /// The strictest terms at these desks, or anywhere in the space if none is given, as this node knows them.
+    #[must_use]
+    pub fn terms(&self, space: SpaceId, desks: &[DeskId]) -> Terms {
+        let found = self.read_local(|view| {
+            let whole = self.whole_space(view, space)?;
+            let mut zones = Vec::from_iter(
+                desks
+                    .iter()
+                    .filter_map(|id| Some(query::desk(view.store, *id)?.zone)),
+            );
+            if desks.is_empty() {
+                zones.extend(whole.zone_rules.keys().copied().map(Some).chain([None]));
+            }
+            let (usual, mut terms) = (whole.space.details.rules, Terms::default());
+            let starts = Instant::EPOCH.plus_ms(DAY_MS);
+            let day = Interval::new(starts, starts.plus_ms(DAY_MS)).ok()?;
+            for zone in zones {
+                let own = zone.and_then(|zone| whole.zone_rules.get(&zone));
+                let rules = own.map_or(usual, |own| own.limits(usual));
+                let notice_ms = u64::from(rules.cancel_notice_minutes) * MINUTE_MS;
+                let within_ms = rules
+                    .check_in
+                    .map(|it| it.window(day).ends().ms_since(starts));
+                terms.cancel_notice_ms = terms.cancel_notice_ms.max(notice_ms);
+                terms.check_in_within_ms =
+                    terms.check_in_within_ms.into_iter().chain(within_ms).min();
+            }
+            Some(terms)
+        });
+        found.ok().and_then(|it| it.value).unwrap_or_default()
+    }
+}

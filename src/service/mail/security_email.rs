@@ -1,0 +1,97 @@
+//! The email that tells a member of a change to their account's security, and of the credentials that ended with it.
+
+use std::collections::BTreeSet;
+
+use mesto_booking::{
+    accounts::{
+        identity::Identity,
+        security::{SecurityEvent, Told},
+    },
+    ids::UserId,
+    ledger::{Event, EventKind},
+    query,
+};
+
+use super::{Email, TokenEmail, i18n::Texts};
+use crate::ReadView;
+
+#[derive(Debug, Clone)]
+pub(super) struct SecurityEmail {
+    event: SecurityEvent,
+    /// The ids of the messages that name what has ended.
+    ended: BTreeSet<&'static str>,
+}
+
+impl SecurityEmail {
+    pub(super) fn of(view: &ReadView<'_>, record: &Event) -> Option<(UserId, Self)> {
+        use SecurityEvent::{AddressChanged, PasswordRemoved, PasswordReset, Suspended};
+        let (event, user) =
+            SecurityEvent::of(record).filter(|(it, _)| it.effects().told == Told::Member)?;
+        let mut ended = BTreeSet::new();
+        for other in query::events_of_entry(view.store, record.index) {
+            if other.kind.account() != Some(user) {
+                continue;
+            }
+            let cause = SecurityEvent::of(&other).map(|(it, _)| it);
+            if other.ordinal < record.ordinal
+                && matches!(
+                    cause,
+                    Some(PasswordReset | PasswordRemoved | AddressChanged)
+                )
+            {
+                // It follows from that one, whose email tells it.
+                return None;
+            }
+            ended.extend(match other.kind {
+                _ if other.ordinal <= record.ordinal => None,
+                EventKind::FeedClosed { .. } => Some("security-ended-feed"),
+                EventKind::Identity(Identity::TokenRevoked { .. }) => Some("security-ended-tokens"),
+                EventKind::Identity(Identity::SecondFactorOff { .. }) => {
+                    Some("security-ended-factor")
+                }
+                EventKind::Identity(Identity::Unlinked { .. }) => Some("security-ended-providers"),
+                _ => None,
+            });
+        }
+        let is_first_password =
+            || query::credential(view.store, user).is_some_and(|it| it.version == 1);
+        let is_needless = match event {
+            PasswordReset => ended.is_empty() && is_first_password(),
+            Suspended => query::user(view.store, user)?.is_active(),
+            _ => false,
+        };
+        (!is_needless).then_some((user, Self { event, ended }))
+    }
+
+    /// `frame` has the recipient, the id and the brand.
+    pub(super) fn render(&self, frame: &TokenEmail, public_url: &str) -> Email {
+        let what = match self.event {
+            SecurityEvent::Suspended => {
+                return frame.render_link("suspended", public_url, "/", &[]);
+            }
+            SecurityEvent::PasswordChanged | SecurityEvent::PasswordReset => {
+                "security-password-changed"
+            }
+            SecurityEvent::PasswordSetByStaff => "security-password-set",
+            SecurityEvent::PasswordRemoved => "security-password-removed",
+            SecurityEvent::SecondFactorOn => "security-factor-on",
+            SecurityEvent::SecondFactorOff => "security-factor-off",
+            SecurityEvent::SecondFactorRemovedByStaff => "security-factor-removed",
+            SecurityEvent::AddressChanged
+            | SecurityEvent::RoleChanged
+            | SecurityEvent::Readmitted => "security-changed",
+        };
+        let texts = Texts::of(frame.language);
+        let ended: String = self
+            .ended
+            .iter()
+            .map(|id| format!(" {}", texts.get(id)))
+            .collect();
+        frame.render_link(
+            "security",
+            public_url,
+            "/profile",
+            &[("what", &texts.get(what)), ("ended", &ended)],
+        )
+    }
+}

@@ -1,0 +1,261 @@
+//! The time for which each desk was bookable, by the layout that each day had.
+//!
+//! A report goes through its months backwards, and takes back the [edits](mesto_booking::spaces::former) that came after each day.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use mesto_booking::{
+    Instant, Interval, Store,
+    ids::{DeskId, ZoneId},
+    query,
+    spaces::{
+        calendar::{Closure, LocalDate, OpeningHours},
+        former::{Former, FormerLayout},
+        layout::{Desk, DeskKind, Hall, Space, ZoneRules},
+    },
+    statistics::{Counts, Month},
+};
+
+use super::{
+    analytics::{DeskUsage, Usage},
+    minutes::Minutes,
+};
+use crate::spaces::schedule::Schedule;
+
+/// A space's layout at one moment, and the edits that led to it.
+pub(super) struct Layout {
+    space: Space,
+    halls: Vec<Hall>,
+    zone_rules: BTreeMap<ZoneId, ZoneRules>,
+    desks: BTreeMap<DeskId, Desk>,
+    /// The desks that were created later, as they were created.
+    later: BTreeMap<DeskId, Desk>,
+    /// The oldest first.
+    edits: Vec<FormerLayout>,
+    /// The time of each desk's first edit.
+    first_edits: BTreeMap<DeskId, Instant>,
+}
+
+impl Layout {
+    pub(super) fn of(store: &dyn Store, space: &Space) -> Self {
+        let edits = query::former_layouts(store, space.id);
+        let first_edits = edits.iter().rev().filter_map(|it| match it.state {
+            Former::Desk(id, _) => Some((id, it.until)),
+            _ => None,
+        });
+        let desks = query::desks_of_space(store, space.id).into_iter();
+        Self {
+            space: space.clone(),
+            halls: query::halls(store, space.id),
+            zone_rules: query::zone_rules_of_space(store, space.id),
+            desks: desks.map(|it| (it.id, it)).collect(),
+            later: BTreeMap::new(),
+            first_edits: first_edits.collect(),
+            edits,
+        }
+    }
+
+    pub(super) fn kinds(&self) -> BTreeSet<DeskKind> {
+        self.desks.values().map(Desk::kind).collect()
+    }
+
+    /// The halls and zones that there are or were, under their last names.
+    pub(super) fn halls(&self) -> Vec<Hall> {
+        let mut halls = self.halls.clone();
+        for edit in self.edits.iter().rev() {
+            let Former::Hall(former) = &edit.state else {
+                continue;
+            };
+            match halls.iter_mut().find(|it| it.id == former.id) {
+                None => halls.push(*former.clone()),
+                Some(hall) => {
+                    let mut gone = former.zones.clone();
+                    gone.retain(|zone| hall.zones.iter().all(|it| it.id != zone.id));
+                    hall.zones.extend(gone);
+                }
+            }
+        }
+        halls
+    }
+
+    /// The usage of each desk in each month, the last month first. A desk is as it was at the month's end.
+    pub(super) fn usage(
+        mut self,
+        schedule: &Schedule<'_>,
+        since: Instant,
+        months: &[(Month, BTreeMap<DeskId, Counts>)],
+    ) -> Vec<(Month, Vec<DeskUsage>)> {
+        let end = |date: &LocalDate| schedule.day(*date).map_or(Instant::MAX, Interval::ends);
+        let month_end = |month: Month| month.dates().last().as_ref().map_or(Instant::MAX, end);
+        let old_desks = self.counted_without_edits(schedule, months, month_end);
+        let (first_day, mut usage) = (schedule.date_of(since), Vec::new());
+        for (month, counts) in months.iter().rev() {
+            self.rewind(month_end(*month));
+            let was_edited = !self.edits.is_empty();
+            // History may have been imported for a desk that was added since.
+            let imported = self.later.values().filter(|it| counts.contains_key(&it.id));
+            let imported = Vec::from_iter(imported.cloned());
+            let mut rows = BTreeMap::new();
+            let dates = Vec::from_iter(month.dates());
+            let edits_before =
+                |date: &LocalDate| self.edits.partition_point(|it| it.until < end(date));
+            let runs = dates.chunk_by(|one, next| edits_before(one) == edits_before(next));
+            for run in Vec::from_iter(runs).into_iter().rev() {
+                let ends = run.last().map_or(Instant::MAX, end);
+                self.rewind(ends);
+                let hours = Hours::of(&self.space, &self.zone_rules);
+                let open = hours.of_dates(&run[run.partition_point(|it| Some(*it) < first_day)..]);
+                for desk in self.desks.values().chain(&imported) {
+                    let is_in_service = desk.active && !desk.is_archived()
+                        || self.later.contains_key(&desk.id)
+                        || old_desks.contains(&desk.id) && self.is_unedited(desk.id, ends);
+                    if is_in_service || counts.contains_key(&desk.id) {
+                        let row = rows.entry(desk.id).or_insert_with(|| DeskUsage {
+                            desk: desk.clone(),
+                            usage: Usage {
+                                counts: counts.get(&desk.id).copied().unwrap_or_default(),
+                                ..Usage::default()
+                            },
+                        });
+                        if is_in_service {
+                            row.usage.open.add(&open[&hours.kind_of(desk)]);
+                        }
+                    }
+                }
+            }
+            // An edit cancels no booking, so a desk can be booked for more than it is open.
+            for row in rows.values_mut().filter(|_| was_edited) {
+                row.usage.open.cover(&row.usage.counts);
+            }
+            usage.push((*month, rows.into_values().collect()));
+        }
+        usage
+    }
+
+    /// Whether the state of a desk at this moment is the oldest that is known.
+    fn is_unedited(&self, desk: DeskId, at: Instant) -> bool {
+        self.first_edits.get(&desk).is_none_or(|first| *first >= at)
+    }
+
+    /// Formats before 9 did not store when a desk went out of service. Such a desk counts in all months of a report if it was booked
+    /// in one of them, or archived after the first began.
+    fn counted_without_edits(
+        &self,
+        schedule: &Schedule<'_>,
+        months: &[(Month, BTreeMap<DeskId, Counts>)],
+        month_end: impl Fn(Month) -> Instant,
+    ) -> BTreeSet<DeskId> {
+        let mut oldest = BTreeMap::from_iter(self.desks.values().map(|it| (it.id, it)));
+        for edit in self.edits.iter().rev() {
+            if let Former::Desk(id, Some(desk)) = &edit.state {
+                oldest.insert(*id, desk);
+            }
+        }
+        let first = months.first().map(|(month, _)| *month);
+        let archived = oldest.values().filter(|desk| {
+            let date = desk.archived.0.and_then(|it| schedule.date_of(it.at));
+            desk.active && date.is_some_and(|it| Some(Month::of(it)) >= first)
+        });
+        let booked = months.iter().flat_map(|(month, counts)| {
+            let ends = month_end(*month);
+            counts
+                .keys()
+                .copied()
+                .filter(move |id| self.is_unedited(*id, ends))
+        });
+        archived.map(|it| it.id).chain(booked).collect()
+    }
+
+    /// Takes back the edits from this moment on. Labels stay the present ones.
+    fn rewind(&mut self, to: Instant) {
+        while let Some(edit) = self.edits.pop_if(|it| it.until >= to) {
+            match edit.state {
+                Former::Space(former) => {
+                    let details = &mut self.space.details;
+                    details.opening_hours = former.opening_hours;
+                    details.closures = former.closures;
+                    details.slot_minutes = former.slot_minutes;
+                }
+                Former::Zone(zone, rules) => drop(self.zone_rules.insert(zone, *rules)),
+                Former::Desk(id, Some(mut desk)) => {
+                    if let Some(next) = self.desks.remove(&id) {
+                        desk.label = next.label;
+                    }
+                    self.desks.insert(id, *desk);
+                }
+                Former::Desk(id, None) => self.later.extend(self.desks.remove_entry(&id)),
+                Former::Hall(_) => {}
+            }
+        }
+    }
+}
+
+/// The hours of a space, and of the zones that have some of their own: each kind of hours is worked out once.
+struct Hours {
+    /// Maps each zone to the zone whose hours it uses. Zones with equal hours share one.
+    kinds: BTreeMap<ZoneId, ZoneId>,
+    variants: BTreeMap<Option<ZoneId>, Space>,
+}
+
+/// A zone's own opening hours, closures and slot length.
+type OwnHours<'a> = (
+    Option<&'a OpeningHours>,
+    Option<&'a Vec<Closure>>,
+    Option<u16>,
+);
+
+impl Hours {
+    fn of(space: &Space, rules: &BTreeMap<ZoneId, ZoneRules>) -> Hours {
+        let mut kinds = BTreeMap::new();
+        let mut known: Vec<(OwnHours<'_>, ZoneId)> = Vec::new();
+        let mut variants = BTreeMap::from([(None, space.clone())]);
+        for (zone, own) in rules {
+            let hours = (
+                own.opening_hours.as_ref(),
+                own.closures.as_ref(),
+                own.own_slot_minutes(),
+            );
+            if hours == (None, None, None) {
+                continue;
+            }
+            let same = known.iter().find(|(known, _)| *known == hours);
+            if let Some((_, kind)) = same {
+                kinds.insert(*zone, *kind);
+                continue;
+            }
+            known.push((hours, *zone));
+            kinds.insert(*zone, *zone);
+            variants.insert(Some(*zone), space.clone().for_zone(Some(own)));
+        }
+        Hours { kinds, variants }
+    }
+
+    fn kind_of(&self, desk: &Desk) -> Option<ZoneId> {
+        desk.zone.and_then(|zone| self.kinds.get(&zone).copied())
+    }
+
+    fn of_dates(&self, dates: &[LocalDate]) -> BTreeMap<Option<ZoneId>, Minutes> {
+        let variants = self.variants.iter();
+        variants
+            .map(|(kind, space)| (*kind, open_minutes(space, dates)))
+            .collect()
+    }
+}
+
+/// The minutes of all slots of some dates.
+fn open_minutes(space: &Space, dates: &[LocalDate]) -> Minutes {
+    let mut open = Minutes::default();
+    let Ok(schedule) = Schedule::of(space) else {
+        return open;
+    };
+    for date in dates {
+        let slots = schedule.slots(*date);
+        for run in slots.chunk_by(|one, next| one.interval.ends() == next.interval.starts()) {
+            let (first, last) = (run[0].interval, run[run.len() - 1].interval);
+            if let Ok(run) = Interval::new(first.starts(), last.ends()) {
+                open.count(&schedule, run);
+            }
+        }
+    }
+    open
+}
