@@ -466,7 +466,7 @@ impl From<Failure> for Problem {
             Failure::Control(error) => error.into(),
             Failure::Fields(errors) => Self::fields(errors),
             Failure::Questions(open) => Self::fields(open.errors),
-            Failure::Overage(_) => Failure::Internal("a page has not shown its warning").into(),
+            Failure::Overage(_) | Failure::Affects(_) => Failure::Internal("a page has not shown its warning").into(),
             Failure::Unauthenticated => {
                 Self::new(Code::Unauthenticated, "sign in and send the access token")
             }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use axum::extract::State;
 use mesto_booking::{ids::BookingId, query::StartCursor};
-use mesto_service::bookings::booking_list::{BookingList, Next, Order};
+use mesto_service::bookings::booking_list::{BookingList, Order};
 
 use super::wire::{
     admin::{BulkCancelBody, BulkCancelRequest, ImportBody, ImportRequest, ListedBookingBody},
@@ -15,11 +15,11 @@ use crate::{
     App,
     extract::{
         Administrator, Json, LargeJson, PageOf, Paging, Parameters, Query, RawQuery, StaffMember,
-        address_in_query, bad_query, time_in_query,
+        address_in_query, bad_query,
     },
     problem::Problem,
     response::JsonResponse,
-    wire::{Cursor, ListBody, parse_bound},
+    wire::{Cursor, ListBody},
 };
 
 /// Every booking
@@ -52,10 +52,7 @@ pub(crate) async fn list(
         .await?;
     Ok(JsonResponse::ok(result, |(items, next)| ListBody {
         items: items.iter().map(ListedBookingBody::show).collect(),
-        next_cursor: next.map(|next| match next {
-            Next::Newest(id) => id.to_string(),
-            Next::Start(place) => Cursor(place).to_string(),
-        }),
+        next_cursor: next.map(|next| Cursor(next).to_string()),
     }))
 }
 
@@ -96,13 +93,7 @@ impl Parameters for BookingList {
                 .find(|it| it.name() == Some(&text));
             named.ok_or_else(|| bad_query("approval", "it is pending, approved or declined"))
         });
-        let mut moment = |name: &str| match query.one(name) {
-            None => Ok(None),
-            Some(text) => parse_bound(&time_in_query(&text))
-                .map(Some)
-                .map_err(|why| bad_query(name, why)),
-        };
-        let (from, to) = (moment("from")?, moment("to")?);
+        let (from, to) = (query.moment("from")?, query.moment("to")?);
         let (order, limit) = match query.one("order").as_deref() {
             None | Some("newest") => {
                 let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use axum::extract::State;
-use mesto_booking::{bookings::booking::BookingStatus, ids::BookingId};
+use mesto_booking::{bookings::booking::BookingStatus, ids::BookingId, query::StartCursor};
 use mesto_service::{
     Indexed,
     bookings::booking::NewDetails,
     bookings::channel::Channel,
-    bookings::{booking::Listing, shown::ShownBooking},
+    bookings::{booking_list::Order, history::Listing, shown::ShownBooking},
 };
 
 use super::wire::{
@@ -24,7 +24,7 @@ use crate::{
     },
     problem::Problem,
     response::JsonResponse,
-    wire::ListBody,
+    wire::{Cursor, ListBody},
 };
 
 /// Book a desk
@@ -104,11 +104,14 @@ pub(crate) async fn check(
 
 /// My bookings
 ///
-/// Newest first. With a status a page may hold fewer than `limit`, even none, though more follow: go by `next_cursor`.
+/// Newest first, or by start. With a filter a page may hold fewer than `limit`, even none, though more follow: go by `next_cursor`.
 #[utoipa::path(get, path = "/api/v1/bookings", tag = "bookings", operation_id = "list_bookings",
     params(
         ("status" = Option<String>, Query, description = "`active`, `past` or `cancelled`; all if left out", pattern = "^(active|past|cancelled)$"),
         ("attending" = Option<bool>, Query, description = "With `true`, the meetings that the caller is invited to instead"),
+        ("from" = Option<String>, Query, description = "Only those that end after this moment, RFC 3339 with an offset, from 1970 on", format = DateTime),
+        ("to" = Option<String>, Query, description = "Only those that start before this moment, RFC 3339 with an offset, from 1970 on", format = DateTime),
+        ("order" = Option<String>, Query, description = "`newest`, also if left out; `start`, the earliest first; or `-start`, the latest first", pattern = "^(newest|start|-start)$"),
         Paging,
     ),
     responses((status = 200, description = "A page of bookings", body = ListBody<BookingBody>)))]
@@ -133,7 +136,7 @@ pub(crate) async fn list(
             .await?
     };
     Ok(JsonResponse::ok(result, |(items, next)| {
-        ListBody::new(&items, next, BookingBody::show)
+        ListBody::new(&items, next.map(Cursor), BookingBody::show)
     }))
 }
 
@@ -146,6 +149,9 @@ impl Parameters for ListQuery {
     const NAMES: &'static [(&'static str, bool)] = &[
         ("status", false),
         ("attending", false),
+        ("from", false),
+        ("to", false),
+        ("order", false),
         ("cursor", false),
         ("limit", false),
     ];
@@ -161,11 +167,29 @@ impl Parameters for ListQuery {
                     .ok_or_else(|| bad_query("status", "it is active, past or cancelled"))?,
             ),
         };
-        let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;
+        let (from, to) = (query.moment("from")?, query.moment("to")?);
+        let (order, limit) = match query.one("order").as_deref() {
+            None | Some("newest") => {
+                let PageOf { cursor, limit } = PageOf::<BookingId>::take(query)?;
+                (Order::Newest(cursor), limit)
+            }
+            Some(name @ ("start" | "-start")) => {
+                let PageOf { cursor, limit } = PageOf::<Cursor<StartCursor>>::take(query)?;
+                let order = if name == "start" {
+                    Order::Start
+                } else {
+                    Order::LatestStart
+                };
+                (order(cursor.map(|Cursor(place)| place)), limit)
+            }
+            Some(_) => return Err(bad_query("order", "it is newest, start or -start")),
+        };
         Ok(Self {
             listing: Listing {
                 status,
-                before: cursor,
+                from,
+                to,
+                order,
                 limit,
             },
             is_attending,

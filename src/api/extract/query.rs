@@ -95,6 +95,14 @@ impl RawQuery {
         self.0.remove(name).unwrap_or_default()
     }
 
+    /// A bound of a period, in RFC 3339.
+    pub fn moment(&mut self, name: &str) -> Result<Option<mesto_booking::Instant>, Problem> {
+        let parsed = self
+            .one(name)
+            .map(|text| crate::wire::parse_bound(&time_in_query(&text)));
+        parsed.transpose().map_err(|why| bad_query(name, why))
+    }
+
     pub fn id<T: std::str::FromStr>(&mut self, name: &str) -> Result<Option<T>, Problem> {
         let Some(text) = self.one(name) else {
             return Ok(None);

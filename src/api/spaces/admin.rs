@@ -9,6 +9,8 @@ use super::wire::{
     AdminSpaceBody, DeskBody, DeskSwitch, FloorDocument, HallBody, SpaceBody, SpaceChange,
     SpaceDocument, show_toml,
 };
+use mesto_service::bookings::channel::Channel;
+
 use crate::{
     App,
     extract::{
@@ -63,9 +65,14 @@ pub(crate) async fn change(
     let expected = if_match.version()?;
     let result = app
         .service
-        .change_space(&admin, &request.write, &space, expected, |details| {
-            change.apply(details)
-        })
+        .change_space(
+            &admin,
+            &request.write,
+            Channel::Api,
+            &space,
+            expected,
+            |details| change.apply(details),
+        )
         .await?;
     Ok(JsonResponse::ok(result, |space| SpaceBody::show(&space))
         .version(|space| space.schedule_revision))
@@ -148,7 +155,14 @@ pub(crate) async fn create_hall(
     let floor = request.value.parse()?;
     let result = app
         .service
-        .put_floor(&admin, &request.write, (&space, None), floor, None)
+        .put_floor(
+            &admin,
+            &request.write,
+            Channel::Api,
+            (&space, None),
+            floor,
+            None,
+        )
         .await?;
     let response = JsonResponse::created(result, |floor| {
         HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
@@ -211,7 +225,14 @@ pub(crate) async fn put_hall(
     let place = (space.as_str(), Some(hall.as_str()));
     let result = app
         .service
-        .put_floor(&admin, &request.write, place, floor, if_match.version()?)
+        .put_floor(
+            &admin,
+            &request.write,
+            Channel::Api,
+            place,
+            floor,
+            if_match.version()?,
+        )
         .await?;
     let response = JsonResponse::ok(result, |floor| {
         HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)
@@ -254,7 +275,11 @@ pub(crate) async fn switch_desk(
                 .assign_desk(&admin, write, desk, owner.as_deref(), active)
                 .await?
         }
-        (None, Some(active)) => service.switch_desk(&admin, write, desk, active).await?,
+        (None, Some(active)) => {
+            service
+                .switch_desk(&admin, write, Channel::Api, desk, active)
+                .await?
+        }
         (None, None) => {
             let why = "send active, assigned_to or both";
             return Err(Problem::field("/active", "missing_field", why));

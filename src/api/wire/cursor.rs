@@ -3,6 +3,7 @@
 use std::{fmt, str::FromStr};
 
 use mesto_booking::{Instant, query::UserCursor};
+use mesto_service::bookings::booking_list::Next;
 
 /// A cursor for a list that is ordered by more than a single id.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -29,6 +30,15 @@ impl FromStr for Cursor<UserCursor> {
         id.or_else(|_| text.parse().map(UserCursor::Email))
             .map(Self)
             .map_err(|_| CursorError)
+    }
+}
+
+impl fmt::Display for Cursor<Next> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.0 {
+            Next::Newest(id) => id.fmt(f),
+            Next::Start(place) => Cursor(place).fmt(f),
+        }
     }
 }
 

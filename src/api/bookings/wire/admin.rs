@@ -70,6 +70,10 @@ pub struct BulkCancelRequest {
     #[serde(default)]
     #[schema(min_length = 1, max_length = 280)]
     pub notice: Option<String>,
+    /// Whether the desks are blocked for the interval too, so that neither members nor the waitlist book them again. One call then
+    /// cancels all. The notice becomes the reason of the blocks, if it is short enough.
+    #[serde(default)]
+    pub block: bool,
 }
 
 /// The result of a bulk cancel.
@@ -125,6 +129,7 @@ impl BulkCancelRequest {
                 zone,
                 desks,
                 notice,
+                block: self.block,
             },
         ))
     }

@@ -168,6 +168,9 @@ pub struct BookingBody {
     pub hold: Option<HoldBody>,
     /// `pending`, `approved` or `declined`, also for a request that has expired; `null` if it needs no approval or was withdrawn.
     pub approval: Option<String>,
+    /// `out_of_service` or `closed`, if staff have changed its desk or the opening hours so that it cannot be used; else left out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unavailable: Option<String>,
     /// The answers to the desk's questions, by key.
     #[schema(value_type = Object)]
     pub answers: GivenAnswers,
@@ -320,6 +323,7 @@ impl BookingBody {
             checked_in_at: booking.checked_in_at.map(|at| show_instant(at, zone)),
             no_show: booking.released_at.is_some(),
             released_at: booking.released_at.map(|at| show_instant(at, zone)),
+            unavailable: booking.unavailable.0.map(|it| it.name().to_owned()),
             approval: booking
                 .approval
                 .0
