@@ -6,6 +6,7 @@ mod shortcuts;
 use crate::meetings::{attendees, rooms, visitors};
 use axum::extract::RawQuery;
 use maud::{Markup, html};
+use mesto_api::problem::Problem;
 use mesto_booking::{
     Instant, Interval,
     accounts::account::Role,
@@ -15,7 +16,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    bookings::{booking::Listing, my_bookings::BookingWithPlace},
+    bookings::{history::Listing, my_bookings::BookingWithPlace},
     collation::sorted_by_name,
     spaces::day::{Cell, Day, WhichDay},
 };
@@ -27,7 +28,7 @@ use crate::{
     shared::{
         calls::read,
         context::{Member, PageContext},
-        empty,
+        empty, errors,
         layout::{NavItem, Page, icon, redirect},
         links,
     },
@@ -38,6 +39,8 @@ use crate::{
 const NEXT: usize = 2;
 /// The number of desks offered at once.
 const OFFERED: usize = 3;
+/// The most desks that are held against the rules to find them.
+const TRIED: usize = 30;
 /// The maximum number of spaces that are shown.
 const SPACES: usize = 4;
 
@@ -152,11 +155,7 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
     let caller = &member.caller;
     let service = ctx.service();
     let active = bookings::upcoming(ctx, caller).await?.indexed.value;
-    let newest = Listing {
-        status: None,
-        before: None,
-        limit: 20,
-    };
+    let newest = Listing::newest(None, 20);
     let recent = read(|consistency| service.bookings_with_places(caller, consistency, newest));
     let recent = recent.await?.indexed.value.0;
     let booked: Vec<Interval> = active
@@ -174,10 +173,12 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
     let membership = crate::memberships::summary(ctx, None).await?;
     let own_desk = crate::memberships::own_desk(ctx).await?;
     let invitations = attendees::invitations(ctx).await?;
+    let groups = bookings::group_page::for_others(ctx, caller).await?;
     Ok(html! {
         h1 { (locale.t_with("hello", &[("name", member.name.clone().into())])) }
         (membership)
-        @if days.is_empty() { (empty::no_spaces(ctx)) }
+        @if caller.is_stranger { (crate::accounts::email_links::verification_notice(ctx)) }
+        @if days.is_empty() { @if !caller.is_stranger { (empty::no_spaces(ctx)) } }
         @else if let Some(day) = days.first().filter(|_| days.iter().all(|day| day.halls.is_empty())) {
             (empty::no_desks(ctx, day.space.details.slug.as_str()))
         } @else { div.start {
@@ -188,6 +189,7 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
                 }
                 ol.bookings { @for (_, placed) in shown { (bookings::row(ctx, placed, now)) } }
                 @if active.len() > NEXT { p { a href="/bookings" { (locale.t_with("all-upcoming", &[("count", active.len().into())])) } } }
+                (groups)
                 (invitations)
             }
             div.offers-of { @for day in days { (offer(ctx, day, &recent, &booked)) } }
@@ -264,6 +266,23 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
         .collect();
     let all = free.len();
     free.sort_by_key(|(desk, cells)| (rank(desk), std::cmp::Reverse(free_count(cells)), desk.hall));
+    let mut refusal = None;
+    let can_book = |(desk, _): &&&(Desk, Vec<Cell>)| {
+        let time = view
+            .chosen_for(desk)
+            .and_then(|it| Interval::new(it.from, it.to).ok());
+        let refused = ctx
+            .caller()
+            .zip(time)
+            .and_then(|(caller, time)| ctx.service().refusal_of(caller, desk.id, time));
+        let can_book = refused.is_none();
+        refusal = refusal.take().or(refused);
+        can_book
+    };
+    let offered = Vec::from_iter(free.iter().take(TRIED).filter(can_book).take(OFFERED));
+    let refusal = refusal
+        .filter(|_| offered.is_empty())
+        .map(|it| Problem::from(Failure::refused(it, 0)));
     html! {
         section.offer {
             div.offer-head {
@@ -271,8 +290,9 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
                 p { (when(ctx, day, chosen)) " · "
                     (locale.t_with("free-count", &[("count", all.into())])) }
             }
+            @if let Some(problem) = &refusal { p { (errors::title(locale, problem)) ". " (errors::explanation(locale, problem)) } }
             ul.offers {
-                @for (desk, cells) in free.iter().take(OFFERED) {
+                @for (desk, cells) in &offered {
                     @let usual = here.clone().any(|placed| placed.desk.id == desk.id).then(|| locale.t("usual"));
                     @let zone = view.zone_name(desk.zone).map(str::to_owned);
                     @let description: Vec<String> = usual.into_iter().chain(zone).collect();
@@ -284,7 +304,7 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
                     } }
                 }
             }
-            @if all > 0 { (crate::spaces::any_desk::button(ctx, &day.space, Some(&DayParams::at(chosen, &day.space.details.time_zone).link("")))) }
+            @if !offered.is_empty() { (crate::spaces::any_desk::button(ctx, &day.space, Some(&DayParams::at(chosen, &day.space.details.time_zone).link("")))) }
             (shortcuts)
             p { a.button href=(links::with_query(&path, [])) { (icon("plan")) (locale.t("to-plan")) } }
             (meetings)

@@ -54,8 +54,8 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         // Group bookings, series and waitlists.
         .get("/spaces/{space}/together", bookings::groups::show)
         .post("/groups", bookings::groups::create)
-        .get("/groups/{id}", bookings::groups::group)
-        .post("/groups/{id}/cancel", bookings::groups::cancel)
+        .get("/groups/{id}", bookings::group_page::group)
+        .post("/groups/{id}/cancel", bookings::group_page::cancel)
         .get("/spaces/{space}/again", bookings::series::form)
         .post("/series", bookings::series::create)
         .get("/series/{id}", bookings::series_page::show)

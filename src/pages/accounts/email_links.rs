@@ -17,14 +17,18 @@ use mesto_service::{
 
 use super::sso;
 use mesto_api::extract::ClientName;
-use mesto_booking::{accounts::account::User, text::DisplayName};
+use mesto_booking::{
+    Refusal,
+    accounts::{account::User, token::Purpose},
+    text::DisplayName,
+};
 use mesto_service::accounts::sign_in::SignInRequest;
 
 use super::{sign_in::opened_session, welcome};
 use crate::{
     PageResult,
     shared::{
-        calls::write,
+        calls::{read, write},
         context::PageContext,
         form::Form,
         input::{Input, alert},
@@ -39,6 +43,31 @@ fn token_of(query: Option<&str>) -> Option<String> {
     (!token.is_empty()).then(|| token.into_owned())
 }
 
+/// A valid link that sets a password.
+struct PasswordLink {
+    user: User,
+    is_invitation: bool,
+}
+
+impl PasswordLink {
+    async fn of(ctx: &PageContext, token: &str) -> Result<Option<Self>, Failure> {
+        for purpose in [Purpose::PasswordReset, Purpose::Invitation] {
+            if let Some(user) = ctx.service().link_owner(token, purpose).await? {
+                let is_invitation = purpose == Purpose::Invitation;
+                return Ok(Some(Self {
+                    user,
+                    is_invitation,
+                }));
+            }
+        }
+        Ok(None)
+    }
+}
+
+fn dead_link() -> Problem {
+    Failure::refused(Refusal::TokenInvalid, 0).into()
+}
+
 /// A forgotten password: whose it is, or, with an email's token, the new one.
 pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let methods = sso::methods(&ctx).await?;
@@ -48,12 +77,10 @@ pub(crate) async fn password_form(ctx: PageContext, RawQuery(query): RawQuery) -
     let token = token_of(query.as_deref());
     let main = match &token {
         None => forgotten(&ctx, "", None),
-        Some(token) => new_password(
-            &ctx,
-            token,
-            (ctx.service().invitee(token).await?.as_ref(), false),
-            None,
-        ),
+        Some(token) => match PasswordLink::of(&ctx, token).await? {
+            Some(link) => new_password(&ctx, token, Some(&link), false, None),
+            None => forgotten(&ctx, "", Some(&dead_link())),
+        },
     };
     Ok(shown(&ctx, main, None))
 }
@@ -67,7 +94,8 @@ pub(crate) async fn password(
 ) -> PageResult {
     let key = form.write().key;
     if let Some(token) = form.optional("token") {
-        let invitee = ctx.service().invitee(&token).await?;
+        let link = PasswordLink::of(&ctx, &token).await?;
+        let invitee = link.as_ref().filter(|it| it.is_invitation);
         let body = PasswordResetBody {
             token: token.clone(),
             password: form.text("password"),
@@ -80,9 +108,7 @@ pub(crate) async fn password(
                     service.reset_password(context, address, key.as_ref(), &token, password)
                 };
                 let set = write(call).await.0;
-                if let (Ok(_), Some(email)) =
-                    (&set, invitee.as_ref().and_then(|it| it.email.clone()))
-                {
+                if let (Ok(_), Some(email)) = (&set, invitee.and_then(|it| it.user.email.clone())) {
                     let wanted = SignInRequest {
                         email,
                         password,
@@ -103,9 +129,10 @@ pub(crate) async fn password(
             }
             Err(failure) => Err(failure),
         };
-        let answers = (invitee.as_ref(), form.optional("show_on_plan").is_some());
-        let again = |ctx: &PageContext, problem: &Problem| {
-            new_password(ctx, &token, answers, Some(problem))
+        let is_shown = form.optional("show_on_plan").is_some();
+        let again = |ctx: &PageContext, problem: &Problem| match problem.code() {
+            Code::TokenInvalid => forgotten(ctx, "", Some(problem)),
+            _ => new_password(ctx, &token, link.as_ref(), is_shown, Some(problem)),
         };
         return result_page(&ctx, set, "password-reset-done", again);
     }
@@ -130,16 +157,67 @@ pub(crate) async fn password(
 /// An address to be verified, with an email's token.
 pub(crate) async fn address_form(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let token = token_of(query.as_deref()).unwrap_or_default();
-    let change = ctx.service().requested_change(&token).await?;
-    let lead = change.map(|(user, email)| {
+    let service = ctx.service();
+    let lead = if let Some((user, email)) = service.requested_change(&token).await? {
         let with = [
             ("name", user.name().to_owned().into()),
             ("email", email.to_string().into()),
         ];
-        ctx.locale.t_with("email-change-confirm", &with)
-    });
-    let main = verification(&ctx, &token, lead, None);
+        Some(ctx.locale.t_with("email-change-confirm", &with))
+    } else {
+        let user = service
+            .link_owner(&token, Purpose::EmailVerification)
+            .await?;
+        user.and_then(|it| it.email).map(String::from)
+    };
+    let main = match lead {
+        Some(lead) => verification(&ctx, &token, Some(lead), None),
+        None => dead_verification(&ctx, is_verified(&ctx).await),
+    };
     Ok(shown(&ctx, main, None))
+}
+
+/// Whether the visitor is signed in, with a verified address.
+async fn is_verified(ctx: &PageContext) -> bool {
+    let Some(caller) = ctx.caller() else {
+        return false;
+    };
+    let me = read(|consistency| ctx.service().me(caller, consistency)).await;
+    me.is_ok_and(|it| it.indexed.value.email_verified_at.is_some())
+}
+
+fn dead_verification(ctx: &PageContext, is_verified: bool) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        section.narrow {
+            h1 { (locale.t("email-verify")) }
+            (alert(ctx, Some(&dead_link())))
+            @if is_verified {
+                p role="status" { (locale.t("email-verified-already")) }
+                p.actions { a.button.main href="/" { (locale.t("to-start")) } a.button href="/profile" { (locale.t("nav-profile")) } }
+            } @else if ctx.caller().is_some() {
+                (verification_notice(ctx))
+            } @else {
+                p { (locale.t("email-verify-sign-in")) }
+                p { a.button.main href="/sign-in?next=%2Fprofile" { (locale.t("sign-in")) } }
+            }
+        }
+    }
+}
+
+/// Tells a member that their address is not verified, and offers a new link.
+pub(crate) fn verification_notice(ctx: &PageContext) -> Markup {
+    let state = ctx
+        .caller()
+        .and_then(|it| ctx.service().verification_of(it));
+    html! { @if let Some((email, is_sent)) = state {
+        form.card.stack #verify-to-see method="post" action="/profile/verify-email" {
+            (ctx.hidden_fields())
+            @let id = if is_sent { "verify-link-sent" } else { "verify-link-needed" };
+            p.lead.user-text { (ctx.locale.t_with(id, &[("email", email.to_string().into())])) }
+            p { button.main[!is_sent] { (ctx.locale.t(if is_sent { "letter-again" } else { "email-verify-ask" })) } }
+        }
+    } }
 }
 
 pub(crate) async fn address(
@@ -160,8 +238,11 @@ pub(crate) async fn address(
             .t_with("email-change-done", &[("email", email.to_string().into())]);
         return Ok(crate::shared::notice::Notice::new(text).at(&ctx, "/profile", ""));
     }
-    let again =
-        |ctx: &PageContext, problem: &Problem| verification(ctx, &token, None, Some(problem));
+    let is_verified = verified.is_err() && is_verified(&ctx).await;
+    let again = |ctx: &PageContext, problem: &Problem| match problem.code() {
+        Code::TokenInvalid => dead_verification(ctx, is_verified),
+        _ => verification(ctx, &token, None, Some(problem)),
+    };
     result_page(&ctx, verified, "email-verification-done", again)
 }
 
@@ -228,7 +309,8 @@ fn success_message(ctx: &PageContext, message: &str) -> Markup {
         section.narrow {
             h1 { (locale.t("letters-done")) }
             p role="status" { (locale.t(message)) }
-            p { a.button href="/sign-in" { (locale.t("sign-in")) } }
+            @if ctx.caller().is_some() && message != "password-reset-done" { p { a.button href="/" { (locale.t("to-start")) } } }
+            @else { p { a.button href="/sign-in" { (locale.t("sign-in")) } } }
         }
     }
 }
@@ -262,9 +344,11 @@ fn forgotten(ctx: &PageContext, email: &str, problem: Option<&Problem>) -> Marku
 fn new_password(
     ctx: &PageContext,
     token: &str,
-    (invitee, is_shown): (Option<&User>, bool),
+    link: Option<&PasswordLink>,
+    is_shown: bool,
     problem: Option<&Problem>,
 ) -> Markup {
+    let invitee = link.filter(|it| it.is_invitation).map(|it| &it.user);
     let locale = &ctx.locale;
     let hint = locale.t_with("password-hint", &[("min", PASSWORD_CHARS_MIN.into())]);
     let input = Input {
@@ -286,7 +370,7 @@ fn new_password(
             form.stack method="post" action=(PASSWORD_RESET_PATH) {
                 (ctx.hidden_fields())
                 input type="hidden" name="token" value=(token);
-                @if let Some(email) = invitee.and_then(|user| user.email.as_ref()) {
+                @if let Some(email) = link.and_then(|it| it.user.email.as_ref()) {
                     // A password manager stores the password under this name.
                     label.field { span { (locale.t("email")) } input type="text" autocomplete="username" readonly value=(email); }
                 }

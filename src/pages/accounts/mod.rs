@@ -2,6 +2,7 @@
 
 pub(crate) mod email_change;
 pub(crate) mod email_links;
+mod invitation;
 pub(crate) mod notifications;
 pub(crate) mod privacy;
 pub(crate) mod profile;

@@ -56,6 +56,7 @@ async fn page(ctx: &PageContext, sent: Sent<'_>, done: Option<&str>) -> PageResu
     let preferences = read(|consistency| service.preferences(&caller, consistency)).await?;
     let has_password = read(|consistency| service.has_password(&caller, consistency)).await?;
     let methods = sso::methods(ctx).await?;
+    let is_only_admin = service.is_only_admin(&caller).await?;
     let locale = &ctx.locale;
     let problem = sent.name.map(|(problem, _)| problem);
     let problem = problem.or(sent.password).or(sent.erase);
@@ -83,7 +84,7 @@ async fn page(ctx: &PageContext, sent: Sent<'_>, done: Option<&str>) -> PageResu
             (calendar_card(ctx, sent.calendar))
             (notifications::card(ctx, &preferences.indexed.value))
             (privacy::card(ctx, &user.indexed.value))
-            (data_card(ctx, sent.erase))
+            (data_card(ctx, sent.erase, is_only_admin))
         }
     };
     let page = Page::new(locale.t("nav-profile"), NavItem::Profile, main);
@@ -198,7 +199,7 @@ fn calendar_card(ctx: &PageContext, address: Option<&str>) -> Markup {
     }
 }
 
-fn data_card(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
+fn data_card(ctx: &PageContext, problem: Option<&Problem>, is_only_admin: bool) -> Markup {
     let locale = &ctx.locale;
     html! {
         section.card {
@@ -208,6 +209,7 @@ fn data_card(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
             details {
                 summary.grave { (locale.t("erase")) }
                 p { (locale.t("erase-why")) }
+                @if is_only_admin { p.alert { (locale.t("only-admin")) " " a href="/admin/users" { (locale.t("only-admin-add")) } } }
                 form.stack method="post" action="/profile/erase" {
                     (ctx.hidden_fields())
                     label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.t("erase-sure")) } }

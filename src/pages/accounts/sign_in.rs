@@ -14,7 +14,7 @@ use mesto_api::{
 };
 use mesto_booking::text::Email;
 use mesto_service::{
-    Context, Failure,
+    Context, Failure, Write,
     accounts::{passwords::Password, sessions::SignedIn, sign_in::SignInRequest},
     limits::PASSWORD_CHARS_MIN,
     mail::PASSWORD_RESET_PATH,
@@ -48,7 +48,9 @@ pub(super) fn next_of(query: Option<&str>) -> String {
 /// The page to sign in.
 pub(crate) async fn sign_in_form(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let next = next_of(query.as_deref());
-    if ctx.caller().is_some() {
+    // Some changes of an account need a recent sign-in.
+    let is_again = links::parameter(query.as_deref().unwrap_or_default(), "again").is_some();
+    if ctx.caller().is_some() && !is_again {
         return Ok(redirect(&next, Vec::new()));
     }
     sign_in_page(&ctx, &next, "", None).await
@@ -131,7 +133,10 @@ pub(crate) async fn sign_in(
         Err(failure) => Err(failure),
     };
     match opened {
-        Ok(session) => Ok(opened_session(&ctx, &session.value, next)),
+        Ok(session) => {
+            close_replaced_session(&ctx, &session.value).await;
+            Ok(opened_session(&ctx, &session.value, next))
+        }
         Err(failure) => {
             let problem = Problem::from(failure);
             if is_about_the_form(problem.code()) {
@@ -140,6 +145,20 @@ pub(crate) async fn sign_in(
                 Err(problem.into())
             }
         }
+    }
+}
+
+/// Closes the session that a browser had before it signed in again.
+pub(super) async fn close_replaced_session(ctx: &PageContext, new: &SignedIn) {
+    let (service, Some(old)) = (ctx.service(), ctx.caller()) else {
+        return;
+    };
+    // A retry of a sign-in carries the session that it has opened.
+    let new = service.authenticate(new.access_token.reveal()).await;
+    if new.is_ok_and(|new| new.by != old.by)
+        && let Err(failure) = service.sign_out(old, &Write::unkeyed(&ctx.context)).await
+    {
+        tracing::warn!(?failure, "a session was left open at sign-in");
     }
 }
 
@@ -184,15 +203,16 @@ pub fn invitation_link(site: &str, token: &str) -> String {
 /// The page to register. An invitation link fills in `invite`, and perhaps `email`.
 pub(crate) async fn register_form(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let next = next_of(query.as_deref());
-    if ctx.caller().is_some() {
+    let parameter =
+        |name| links::parameter(query.as_deref().unwrap_or_default(), name).unwrap_or_default();
+    let (email, invite) = (parameter("email"), parameter("invite"));
+    if !invite.is_empty() {
+        if let Some(page) = super::invitation::obstacle(&ctx, &invite).await? {
+            return Ok(page);
+        }
+    } else if ctx.caller().is_some() {
         return Ok(redirect(&next, Vec::new()));
     }
-    let parameter = |wanted: &str| {
-        let mut pairs = form_urlencoded::parse(query.as_deref().unwrap_or("").as_bytes());
-        let found = pairs.find(|(name, _)| name == wanted);
-        found.map(|(_, value)| value).unwrap_or_default()
-    };
-    let (email, invite) = (parameter("email"), parameter("invite"));
     register_page(&ctx, &next, (&email, "", &invite, false), None).await
 }
 
@@ -202,7 +222,8 @@ async fn register_page(
     (email, name, invite, is_shown): (&str, &str, &str, bool),
     problem: Option<&Problem>,
 ) -> PageResult {
-    let methods = sso::methods(ctx).await?;
+    let mut methods = sso::methods(ctx).await?;
+    methods.invite = Some(invite.to_owned()).filter(|it| !it.is_empty());
     if !methods.passwords {
         return Ok(sso::without_passwords(ctx, &methods, next, problem));
     }
@@ -335,5 +356,9 @@ pub(crate) async fn sign_out(ctx: PageContext, form: Form) -> PageResult {
             tracing::warn!(?failure, "a session was left open at sign-out");
         }
     }
-    Ok(redirect("/", ctx.sign_out_cookies()))
+    let next = form.text("next");
+    Ok(redirect(
+        links::own(&next).unwrap_or("/"),
+        ctx.sign_out_cookies(),
+    ))
 }

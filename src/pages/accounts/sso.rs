@@ -55,7 +55,7 @@ pub(super) fn buttons(ctx: &PageContext, methods: &SignInMethods, next: &str) ->
         @if !methods.providers.is_empty() {
             div.stack.providers {
                 @for (number, name) in &methods.providers {
-                    a.button.main[!methods.passwords] href=(links::with_query(&sign_in_path(*number), [("next", next.to_owned())])) {
+                    a.button.main[!methods.passwords] href=(links::with_given(&sign_in_path(*number), [("next", next.to_owned()), ("invite", methods.invite.clone().unwrap_or_default())])) {
                         (ctx.locale.t_with("sso-sign-in-with", &[("name", name.to_string().into())]))
                     }
                 }
@@ -97,9 +97,10 @@ pub(crate) async fn begin(
     RawQuery(query): RawQuery,
 ) -> PageResult {
     let (next, origin) = (next_of(query.as_deref()), ctx.origin());
+    let invite = links::parameter(query.as_deref().unwrap_or_default(), "invite");
     match ctx
         .service()
-        .begin_provider_sign_in(number(&provider)?, &origin, &next)
+        .begin_provider_sign_in(number(&provider)?, &origin, &next, invite.as_deref())
         .await
     {
         Ok((started, url)) => Ok(redirect(&url, vec![cookie(&ctx, &started).await?])),
@@ -128,6 +129,10 @@ pub(crate) async fn callback(
 ) -> PageResult {
     let number = number(&provider)?;
     let Some(mut started) = started(&ctx, &headers).await? else {
+        // The Back button leads here after a sign-in.
+        if ctx.caller().is_some() {
+            return Ok(redirect("/", Vec::new()));
+        }
         return stopped_page(&ctx, "/", Stopped::Expired);
     };
     let parameter = |name| links::parameter(query.as_deref().unwrap_or_default(), name);
@@ -192,6 +197,7 @@ async fn finish(ctx: &PageContext, started: &Started, attempt: &Attempt) -> Page
     };
     match write(call).await.0 {
         Ok(Ok(session)) => {
+            super::sign_in::close_replaced_session(ctx, &session).await;
             let mut cookies = ctx.session_cookies(&session);
             cookies.push(ctx.cookie(COOKIE, "", 0));
             Ok(redirect(links::own(&started.next).unwrap_or("/"), cookies))
@@ -253,11 +259,15 @@ fn code_page(ctx: &PageContext, next: &str, problem: Option<&Problem>) -> Respon
 
 fn stopped_page(ctx: &PageContext, next: &str, stopped: Stopped) -> PageResult {
     let (locale, start_over) = (&ctx.locale, start_over(ctx, next));
-    let (mut detail, mut suggests_trust) = (None, false);
+    let (mut detail, mut address, mut suggests_trust) = (None, None, false);
     let (status, message) = match stopped {
         Stopped::Failed(failure) => return Err(failure.into()),
         Stopped::Expired | Stopped::CodeNeeded | Stopped::Denied(Denial::ProviderChanged) => {
             (StatusCode::BAD_REQUEST, "sso-expired")
+        }
+        Stopped::OtherAccount(email) => {
+            address = email;
+            (StatusCode::CONFLICT, "sso-other-account")
         }
         Stopped::Cancelled => (StatusCode::FORBIDDEN, "sso-cancelled"),
         Stopped::NoAddress(cause) => {
@@ -283,6 +293,7 @@ fn stopped_page(ctx: &PageContext, next: &str, stopped: Stopped) -> PageResult {
             h1 { (locale.t("sso-failed")) }
             div.alert role="alert" {
                 p { (locale.t(message)) }
+                @if let Some(address) = address { p.user-text { (address) } }
                 @if let Some(detail) = detail {
                     p lang="en" { code { (detail) } }
                     @if suggests_trust { p { (locale.t("sso-unverified-advice")) } }

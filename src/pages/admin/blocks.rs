@@ -153,7 +153,7 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Option<(&Form, &Problem
             (ctx.hidden_fields())
             h2 { (locale.t("block-new")) }
             (error_summary_with(ctx, problem, &in_the_way(ctx, whole, problem)))
-            (period(ctx, &today, sent))
+            (period(ctx, &today, sent.map(|(form, _)| form), problem))
             @if whole.halls.iter().map(|(_, desks)| desks.len()).sum::<usize>() > CHECKBOXES_MAX {
                 label.field { span { (locale.t("block-desks")) }
                     select name="desks" multiple size="12" { @for (hall, desks) in &whole.halls {
@@ -214,14 +214,18 @@ fn in_the_way(ctx: &PageContext, whole: &WholeSpace, problem: Option<&Problem>) 
 }
 
 /// From when to when, by the clock of the space.
-pub(super) fn period(ctx: &PageContext, today: &str, sent: Option<(&Form, &Problem)>) -> Markup {
+pub(super) fn period(
+    ctx: &PageContext,
+    today: &str,
+    sent: Option<&Form>,
+    problem: Option<&Problem>,
+) -> Markup {
     let locale = &ctx.locale;
-    let problem = sent.map(|(_, problem)| problem);
     let line = |name, label: &str, kind, otherwise: &str| FormField {
         name,
         label: locale.t(label),
         kind,
-        value: sent.map_or_else(|| otherwise.to_owned(), |(form, _)| form.text(name)),
+        value: sent.map_or_else(|| otherwise.to_owned(), |form| form.text(name)),
         hint: None,
         required: true,
     };

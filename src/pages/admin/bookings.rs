@@ -14,7 +14,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    bookings::booking_list::{BookingList, Listed, Next, Order},
+    bookings::booking_list::{BookingList, Listed, Order},
     exports::Subject,
     spaces::schedule::at_clock,
 };
@@ -185,10 +185,7 @@ pub(crate) async fn list(staff_ctx: StaffContext, RawQuery(query): RawQuery) -> 
     };
     let locale = &ctx.locale;
     let now = Instant::from_ms(service.now_ms());
-    let next = next.map(|next| match next {
-        Next::Newest(id) => id.to_string(),
-        Next::Start(place) => Cursor(place).to_string(),
-    });
+    let next = next.map(|next| Cursor(next).to_string());
     let several = params.space.is_empty().then_some(spaces);
     let main = html! {
         (success_banner(ctx, query.as_deref()))

@@ -3,10 +3,16 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{bookings::wire::admin::BulkCancelRequest, problem::Problem};
-use mesto_booking::{Instant, spaces::calendar::LocalDate};
-use mesto_service::{Consistency, Failure, bookings::booking_list::BulkCancelled};
+use mesto_booking::{
+    Instant, format::since, query::MAX_PAGE_ITEMS, spaces::calendar::LocalDate, text::TimeZoneName,
+};
+use mesto_service::{
+    Consistency, Failure,
+    bookings::booking_list::{BookingList, BulkCancelled, NewBulkCancel, Order},
+};
 
 use super::{
+    affected,
     blocks::{moment, moment_of, period, place},
     context::StaffContext,
     form_problem,
@@ -33,15 +39,24 @@ pub(crate) async fn form(
     let query = query.unwrap_or_default();
     let mut days = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name == "date");
     let day = days.next().and_then(|(_, day)| day.parse().ok());
-    bulk_cancel_page(&staff_ctx, &space, day, None, None).await
+    bulk_cancel_page(&staff_ctx, &space, day, Outcome::None).await
+}
+
+/// The result of a form that was sent.
+#[derive(Clone, Copy)]
+enum Outcome<'a> {
+    None,
+    Refused(&'a Form, &'a Problem),
+    /// The bookings that it would cancel.
+    Preview(&'a Form, &'a [String]),
+    Cancelled(&'a Form, &'a BulkCancelled),
 }
 
 async fn bulk_cancel_page(
     staff_ctx: &StaffContext,
     space: &str,
     day: Option<LocalDate>,
-    sent: Option<(&Form, &Problem)>,
-    cancelled: Option<(&Form, &BulkCancelled)>,
+    result: Outcome<'_>,
 ) -> PageResult {
     let ctx = &staff_ctx.ctx;
     let service = ctx.service();
@@ -52,7 +67,11 @@ async fn bulk_cancel_page(
     let details = &whole.space.details;
     let locale = &ctx.locale;
     let title = locale.t("clear");
-    let problem = sent.map(|(_, problem)| problem);
+    let (sent, problem) = match result {
+        Outcome::Refused(form, problem) => (Some(form), Some(problem)),
+        Outcome::Preview(form, _) => (Some(form), None),
+        Outcome::None | Outcome::Cancelled(..) => (None, None),
+    };
     let now = Instant::from_ms(service.now_ms());
     let today = dates::local_date(now, &details.time_zone);
     let tomorrow = dates::plus_days(today, 1).unwrap_or(today);
@@ -62,17 +81,24 @@ async fn bulk_cancel_page(
         .iter()
         .map(|(hall, _)| (hall.id.to_string(), hall.name.to_string()));
     let halls = std::iter::once((String::new(), locale.t("hall-any"))).chain(halls);
-    let hall = sent.map(|(form, _)| form.text("hall")).unwrap_or_default();
+    let hall = sent.map(|form| form.text("hall")).unwrap_or_default();
     let main = html! {
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
-        @if let Some((form, cancelled)) = cancelled { (outcome(ctx, &path, form, cancelled)) }
+        @if let Outcome::Cancelled(form, cancelled) = result { (outcome(ctx, &path, form, cancelled)) }
         form.card.stack method="post" action=(path) data-send {
             (ctx.hidden_fields())
             (error_summary(ctx, problem))
             p { (locale.t("clear-why")) }
-            (period(ctx, &day.unwrap_or(tomorrow).to_string(), sent))
+            (period(ctx, &day.unwrap_or(tomorrow).to_string(), sent, problem))
             (choice("hall", &locale.t("clear-hall"), halls, &hall))
-            (FormField { name: "notice", label: locale.t("clear-notice"), kind: "text", value: sent.map(|(form, _)| form.text("notice")).unwrap_or_default(), hint: Some(locale.t("clear-notice-hint")), required: false }.show(ctx, problem))
+            (FormField { name: "notice", label: locale.t("clear-notice"), kind: "text", value: sent.map(|form| form.text("notice")).unwrap_or_default(), hint: Some(locale.t("clear-notice-hint")), required: false }.show(ctx, problem))
+            @if service.replica().format() >= since::BLOCK_NOTICES {
+                label.check { input type="checkbox" name="block" value="yes" checked[sent.is_none_or(|it| it.optional("block").is_some())]; span { (locale.t("clear-block")) } }
+            }
+            p { button.small name="preview" value="yes" formnovalidate { (locale.t("clear-preview")) } }
+            @if let Outcome::Preview(_, lines) = result {
+                div #affected role="status" { @if lines.is_empty() { p { (locale.t("clear-nobody")) } } @else { (affected::list(lines)) } }
+            }
             label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.t("clear-sure")) } }
             button.danger { (locale.t("clear-do")) }
         }
@@ -91,6 +117,7 @@ fn outcome(ctx: &PageContext, path: &str, form: &Form, cancelled: &BulkCancelled
     html! {
         div.banner.done role="status" {
             strong { (locale.t_with("cleared", &[("count", cancelled.cancelled.into())])) }
+            @if form.optional("block").is_some() { a href={ (path.trim_end_matches("clear")) "blocks" } { (locale.t("clear-blocked")) } }
             @if let Some(at) = cancelled.resume_at {
                 form method="post" action=(path) data-send {
                     (ctx.hidden_fields())
@@ -111,45 +138,82 @@ pub(crate) async fn submit(
     form: Form,
 ) -> PageResult {
     let StaffContext { ctx, staff, .. } = &staff_ctx;
-    let cancelled = async {
-        if form.optional("sure").is_none() {
-            return Err(Failure::field("/sure", "missing_field", "it is needed"));
-        }
-        let service = ctx.service();
+    let service = ctx.service();
+    let page = async {
         let whole = service
             .managed_space(staff, Consistency::Linearizable, &space)
             .await?;
-        let zone = &whole.value.space.details.time_zone;
-        let request = BulkCancelRequest {
-            space: space.clone(),
-            starts_at: form
-                .optional("resume_at")
-                .unwrap_or_else(|| moment_of(&form, "starts", zone)),
-            ends_at: moment_of(&form, "ends", zone),
-            hall: form.optional("hall"),
-            zone: None,
-            desks: Vec::new(),
-            notice: form.optional("notice"),
-        };
-        let wanted = request.parse()?;
-        let keyed = form.write();
-        let call = || service.bulk_cancel(staff, &keyed, wanted.clone());
-        write(call).await.0
-    };
-    match cancelled.await {
-        Ok(indexed) => {
-            bulk_cancel_page(
-                &staff_ctx,
-                &space,
-                None,
-                None,
-                Some((&form, &indexed.value)),
-            )
-            .await
+        let wanted = request_of(&form, &space, &whole.value.space.details.time_zone).parse()?;
+        if form.optional("preview").is_some() {
+            let lines = preview(&staff_ctx, &wanted).await?;
+            return Ok(
+                bulk_cancel_page(&staff_ctx, &space, None, Outcome::Preview(&form, &lines)).await,
+            );
         }
+        if form.optional("sure").is_none() {
+            return Err(Failure::field("/sure", "missing_field", "it is needed"));
+        }
+        let keyed = form.write();
+        let cancelled = write(|| service.bulk_cancel(staff, &keyed, wanted.clone()))
+            .await
+            .0?
+            .value;
+        Ok(bulk_cancel_page(
+            &staff_ctx,
+            &space,
+            None,
+            Outcome::Cancelled(&form, &cancelled),
+        )
+        .await)
+    };
+    match page.await {
+        Ok(page) => page,
         Err(failure) => {
             let problem = form_problem(failure, ctx, &form)?;
-            bulk_cancel_page(&staff_ctx, &space, None, Some((&form, &problem)), None).await
+            bulk_cancel_page(&staff_ctx, &space, None, Outcome::Refused(&form, &problem)).await
         }
     }
+}
+
+fn request_of(form: &Form, space: &str, zone: &TimeZoneName) -> BulkCancelRequest {
+    BulkCancelRequest {
+        space: space.to_owned(),
+        starts_at: form
+            .optional("resume_at")
+            .unwrap_or_else(|| moment_of(form, "starts", zone)),
+        ends_at: moment_of(form, "ends", zone),
+        hall: form.optional("hall"),
+        zone: None,
+        desks: Vec::new(),
+        notice: form.optional("notice"),
+        block: form.optional("block").is_some(),
+    }
+}
+
+/// A line for each of the first bookings that would be cancelled.
+async fn preview(staff_ctx: &StaffContext, wanted: &NewBulkCancel) -> Result<Vec<String>, Failure> {
+    let StaffContext { ctx, staff, .. } = staff_ctx;
+    let now = Instant::from_ms(ctx.service().now_ms());
+    let list = BookingList {
+        space: Some(wanted.space.clone()),
+        hall: wanted.hall,
+        desk: None,
+        user: None,
+        status: None,
+        approval: None,
+        from: Some(wanted.interval.starts().max(now)),
+        to: Some(wanted.interval.ends()),
+        order: Order::Start(None),
+        limit: MAX_PAGE_ITEMS,
+    };
+    let found = read(|consistency| ctx.service().list_bookings(staff, consistency, &list));
+    let (all, next) = found.await?.indexed.value;
+    let upcoming = all
+        .iter()
+        .filter(|it| it.shown.details.booking.interval.starts() > now);
+    let more = next.map(|_| ctx.locale.t("affected-more"));
+    Ok(upcoming
+        .map(|it| affected::line(ctx, it))
+        .chain(more)
+        .collect())
 }

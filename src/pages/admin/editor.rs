@@ -13,7 +13,7 @@ pub(super) mod forms;
 use axum::{
     Json,
     extract::{Path, RawQuery},
-    http::HeaderMap,
+    http::{HeaderMap, StatusCode},
     response::{IntoResponse, Response},
 };
 use maud::{Markup, html};
@@ -24,13 +24,15 @@ use mesto_api::{
 };
 use mesto_booking::ids::DeskId;
 use mesto_service::{
-    Failure,
+    Failure, Indexed,
+    bookings::channel::Channel,
     collation::sorted_by_name,
     spaces::{floors::Floor, layout::WholeSpace},
 };
 use serde_json::json;
 
 use super::{
+    affected,
     context::AdminContext,
     editor_tools,
     layout::{Section, page, success_banner},
@@ -218,13 +220,32 @@ async fn put(
         let expected = IfMatch::of(headers).version()?;
         let draft = request.value.parse()?;
         let service = ctx.service();
-        let put = service.put_floor(&admin_ctx.admin, &request.write, place, draft, expected);
-        Ok::<_, Problem>(put.await?.value)
+        let channel = Channel::Form {
+            is_confirmed: headers.contains_key("mesto-confirmed"),
+            decimal_mark: ctx.locale.decimal_mark(),
+        };
+        let put = service.put_floor(
+            &admin_ctx.admin,
+            &request.write,
+            channel,
+            place,
+            draft,
+            expected,
+        );
+        Ok::<_, Problem>(put.await)
     };
     match saved.await {
-        Ok(floor) => {
+        Ok(Ok(Indexed { value: floor, .. })) => {
             Json(HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules)).into_response()
         }
+        Ok(Err(Failure::Affects(bookings))) => {
+            let body = json!({
+                "title": ctx.locale.t("affected-title"), "why": ctx.locale.t("affected-why"),
+                "affected": affected::lines(ctx, &bookings),
+            });
+            (StatusCode::CONFLICT, Json(body)).into_response()
+        }
+        Ok(Err(failure)) => problem_json(ctx, &failure.into()),
         Err(problem) => problem_json(ctx, &problem),
     }
 }
@@ -259,7 +280,7 @@ pub(crate) async fn switch(
     let keyed = form.write();
     let to = format!("{}#desks", hall_path(&space, &hall));
     let service = ctx.service();
-    let call = || service.switch_desk(admin, &keyed, desk, active);
+    let call = || service.switch_desk(admin, &keyed, form.channel(), desk, active);
     write_and_redirect(ctx, &form, to, call).await
 }
 

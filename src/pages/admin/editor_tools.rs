@@ -58,6 +58,9 @@ pub(super) fn clash(locale: &Locale) -> Markup {
             strong #editor-trouble-title {}
             p #editor-trouble-why {}
             ul #editor-trouble-list {}
+            div.actions #editor-confirm hidden {
+                button.main type="button" data-act="confirm" { (locale.t("affected-save")) }
+            }
             div.actions #editor-clash hidden {
                 button.main type="button" data-act="merge" { (locale.t("editor-merge")) }
                 button type="button" data-act="theirs" { (locale.t("editor-theirs")) }

@@ -4,6 +4,7 @@
 //! visitors are sent to sign in, and members get a 404. So no handler can forget the check, and a test opens every route in
 //! every role. The service and the state machine decide what staff may see and do, as for the API.
 
+pub(crate) mod affected;
 mod audit;
 mod blocks;
 mod book_for;

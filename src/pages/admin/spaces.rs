@@ -382,7 +382,7 @@ pub(crate) async fn change(
         let keyed = form.write();
         let call = || {
             let service = ctx.service();
-            service.change_space(admin, &keyed, &space, revision, |details| {
+            service.change_space(admin, &keyed, form.channel(), &space, revision, |details| {
                 change.apply(details)
             })
         };

@@ -722,6 +722,7 @@ const acts = {
   undo: () => back("undo"), redo: () => back("redo"), larger: () => enlarge(1.25), smaller: () => enlarge(0.8), save: () => save(),
   remove, double, number, amenity: addAmenity, row: () => align("row"), column: () => align("column"), spread: () => align("spread"),
   "turn-left": () => turn(-90), "turn-right": () => turn(90), merge: () => settle(true), theirs: () => settle(false),
+  confirm: () => save(true),
   zone() {
     const now = history.change();
     let name = worded("new-zone");
@@ -831,7 +832,7 @@ async function understood(response) {
 }
 
 /** The answer to one save, asked for again under the same key while nobody knows what became of it. */
-async function send(body) {
+async function send(body, confirmed) {
   // On top of another version it is another request, though it may read the same.
   if (attempt?.body !== body || attempt.version !== version) attempt = { body, version, key: `floor-${random()}` };
   let renewed = false;
@@ -843,6 +844,7 @@ async function send(body) {
           headers: {
             Accept: "application/json", "Content-Type": "application/json", "Idempotency-Key": attempt.key,
             "Mesto-Form": root.dataset.form, ...(!isNew && { "If-Match": `"v${version}"` }),
+            ...(confirmed && { "Mesto-Confirmed": "yes" }),
           },
           body,
           signal: AbortSignal.timeout(20000),
@@ -871,6 +873,7 @@ function trouble(title, why = "", list = [], clash = false) {
   $("editor-trouble-why").textContent = why;
   $("editor-trouble-list").replaceChildren(...list.map((line) => Object.assign(document.createElement("li"), { textContent: line })));
   $("editor-clash").hidden = !clash;
+  $("editor-confirm").hidden = true;
   if (title) box.focus();
 }
 
@@ -882,18 +885,25 @@ function named(pointer, body) {
   return list === "name" ? body.name : pointer;
 }
 
-async function save() {
+/** The floor whose affected bookings were shown last. Consent holds for that one only. */
+let warnedOf;
+
+async function save(confirmed = false) {
   if (saving) return;
   saving = true;
   panel();
   const sent = structuredClone(floor());
   const body = toSave(sent, base);
-  const answer = await send(JSON.stringify(body));
+  const answer = await send(JSON.stringify(body), confirmed && warnedOf === JSON.stringify(body));
   saving = false;
   if (answer.lost) {
     trouble(worded(answer.lost));
   } else if (answer.status === 412) {
     trouble(answer.said.title, worded("clash"), [], true);
+  } else if (answer.said.affected) {
+    warnedOf = JSON.stringify(body);
+    trouble(answer.said.title, answer.said.why, answer.said.affected);
+    $("editor-confirm").hidden = false;
   } else if (answer.status >= 300) {
     trouble(answer.said.title, answer.said.why, (answer.said.errors ?? []).map((error) => `${named(error.pointer, body)}: ${error.said ?? error.detail}`));
   } else {

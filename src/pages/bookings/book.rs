@@ -33,6 +33,7 @@ use mesto_service::{
 use super::{
     guests,
     running::kept_start,
+    terms,
     title::{book_again, title_input},
     waitlist,
 };
@@ -373,6 +374,7 @@ fn confirm_main(
                     @if let Some(fitting) = fitting { p { (fitting) } }
                 } @else {
                     (allowances::uses(locale, uses))
+                    @if moving.is_none_or(|it| it.interval.starts() > day.now) { (terms::before_booking(ctx, day.space.id, &[desk.id], Some(selection.from))) }
                     @if is_request { (asked.approval_note(ctx, if moving.is_some() { "approval-again" } else { "approval-needed" })) }
                     form method="post" action=(action) data-send {
                         (overage::accepted(uses))
@@ -587,11 +589,19 @@ pub(crate) async fn conflict_page(
         }
         None => None,
     };
+    let offered = alternatives
+        .iter()
+        .map(|(desk, _)| desk.as_str())
+        .chain(free);
+    let offered: Vec<DeskId> = offered.filter_map(|it| it.parse().ok()).collect();
     let main = html! {
         section.conflict {
             p.eyebrow { @if let Some((desk, _)) = &place { (desk.label) } }
             h1 { (title) }
             p.lead { (explanation(locale, &problem)) }
+            @if let Some((_, space)) = place.as_ref().filter(|_| !offered.is_empty()) {
+                (terms::before_booking(ctx, space.id, &offered, time.map(|it| it.from)))
+            }
             @if let Some(free) = free {
                 form method="post" action="/bookings" data-send {
                     (ctx.hidden_fields())

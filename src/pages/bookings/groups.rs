@@ -16,20 +16,15 @@ use mesto_api::{
     problem::{Code, Problem},
 };
 use mesto_booking::{
-    Instant,
-    bookings::{booking::BookingStatus, group_and_series::MAX_SEATS},
-    ids::{DeskId, GroupId},
-    spaces::layout::Desk,
+    bookings::group_and_series::MAX_SEATS, ids::DeskId, spaces::layout::Desk,
     spaces::layout::DeskKind,
 };
 use mesto_service::{
-    Failure,
-    bookings::{groups::ShownGroup, my_bookings::BookingWithPlace, suggestions::Suggestion},
-    collation::sorted_by_name,
+    Failure, bookings::suggestions::Suggestion, collation::sorted_by_name,
     meetings::questions::GivenAnswers,
 };
 
-use super::{picture, status_label};
+use super::picture;
 use mesto_service::bookings::groups::NewGroup;
 
 use crate::{
@@ -258,6 +253,7 @@ fn seats_page(
                     input type="hidden" name="ends_at" value=(links::instant(when.time.to));
                     @for (number, seat) in seats.iter().enumerate() { (seat_line(ctx, number, seat)) }
                     @for (key, value) in answers { input type="hidden" name={ (ANSWER_PREFIX) (key) } value=[value.as_str()]; }
+                    (super::terms::before_booking(ctx, day.space.id, &ids, Some(when.time.from)))
                     button.main { (icon("check")) (locale.t_with("together-book", &count)) }
                 }
                 p { a href={ (others) "&seats=" (seats.len()) } { (locale.t_of("another-desk", DeskKind::Desk, &[])) } }
@@ -404,108 +400,4 @@ async fn conflicts_page(
         &request.answers,
         Some(&problem),
     ))
-}
-
-/// A group that the visitor made.
-pub(crate) async fn group(
-    ctx: PageContext,
-    Path(id): Path<String>,
-    RawQuery(query): RawQuery,
-) -> PageResult {
-    let caller = ctx.member()?.caller;
-    let id = group_id(&id)?;
-    let service = ctx.service();
-    let read = read(|consistency| service.group(&caller, consistency, id)).await?;
-    let ShownGroup {
-        group, bookings, ..
-    } = read.indexed.value;
-    let placed = service.with_places(bookings).await?;
-    let people = service.named_in_group(&caller, &group)?;
-    let whose = |placed: &BookingWithPlace| {
-        let user = placed.shown.details.booking.user;
-        if user == caller.user {
-            return ctx.locale.t("seat-own");
-        }
-        let named = people.get(&user).map(|email| email.as_str().to_owned());
-        named.unwrap_or_else(|| ctx.locale.t("seat-others"))
-    };
-    let now = Instant::from_ms(service.now_ms());
-    let locale = &ctx.locale;
-    let note = query
-        .as_deref()
-        .and_then(|query| query.strip_prefix("done="));
-    let is_open = |placed: &&BookingWithPlace| is_open(placed, now);
-    let open = placed.iter().filter(is_open).count();
-    // The URL may be revisited later, so show the note only if it is still true.
-    let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
-    let main = html! {
-        @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (locale.t(&format!("done-group-{note}"))) } }
-        }
-        @if let Some(first) = placed.first() {
-            @let booking = &first.shown.details.booking;
-            @let zone = &first.shown.details.time_zone;
-            p.eyebrow { (first.space.details.name) }
-            h1 { (ctx.interval(booking.interval, zone)) }
-            p.lead { (locale.t_with("group-size", &[("count", placed.len().into())])) }
-        }
-        ol.bookings { @for placed in &placed { (seat_row(&ctx, placed, now, &whose(placed), placed.shown.details.booking.user == caller.user)) } }
-        div.actions {
-            @if open > 0 {
-                form method="post" action={ "/groups/" (group.id) "/cancel" } data-send {
-                    (ctx.hidden_fields())
-                    button.danger { (locale.t_with("group-cancel", &[("count", open.into())])) }
-                }
-            }
-            a.button href="/bookings" { (locale.t("all-bookings")) }
-        }
-    };
-    let page = Page::new(locale.t("group"), NavItem::Bookings, main);
-    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
-}
-
-/// Whether a booking is upcoming.
-pub(crate) fn is_open(placed: &BookingWithPlace, now: Instant) -> bool {
-    let starts = placed.shown.details.booking.interval.starts();
-    placed.shown.status == BookingStatus::Active && starts > now
-}
-
-fn seat_row(
-    ctx: &PageContext,
-    placed: &BookingWithPlace,
-    now: Instant,
-    whose: &str,
-    is_own: bool,
-) -> Markup {
-    let locale = &ctx.locale;
-    let booking = &placed.shown.details.booking;
-    html! {
-        li.booking.gone[placed.shown.status == BookingStatus::Cancelled] {
-            div.booking-what {
-                h2 { (placed.desk.label) }
-                p { (placed.hall.name) " · " (whose)
-                    @if !is_open(placed, now) { " · " (status_label(ctx, placed, now)) } }
-            }
-            @if is_own { div.booking-do { a.button.small href={ "/bookings/" (booking.id) } { (locale.t("see-that-booking")) } } }
-        }
-    }
-}
-
-/// Cancels the group's bookings that can still be cancelled.
-pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let caller = ctx.member()?.caller;
-    let (id, keyed) = (group_id(&id)?, form.write());
-    let service = ctx.service();
-    let call = || service.cancel_group(&caller, &keyed, id);
-    match write(call).await.0 {
-        Ok(_) => Ok(redirect(
-            &format!("/groups/{id}?done=cancelled"),
-            Vec::new(),
-        )),
-        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
-    }
-}
-
-fn group_id(text: &str) -> Result<GroupId, Failure> {
-    text.parse().map_err(|_| Failure::NotFound("group"))
 }

@@ -121,7 +121,7 @@ async fn page(
                         @if error.pointer == "/desk" { p.wrong { (crate::shared::errors::field(locale, error)) } }
                     }
                     (title_input(ctx, &value("title"), problem))
-                    @if choices.is_some() { button.main { (locale.t("book")) } }
+                    @if choices.is_some() { (super::terms::before_booking(ctx, day.space.id, &[], None)) button.main { (locale.t("book")) } }
                 }
             } @else {
                 p.lead { (locale.t("problem-guests-not-allowed-why")) }

@@ -1,17 +1,23 @@
-//! The "My bookings" page: current, upcoming and past bookings.
+//! The "My bookings" page: upcoming bookings, and the history by date.
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
-use mesto_api::bookings::wire::booking::parse_status;
+use mesto_api::{bookings::wire::booking::parse_status, wire::Cursor};
 use mesto_booking::{
     Instant,
     bookings::booking::BookingStatus,
-    ids::{BookingId, SeriesId},
-    query::MAX_PAGE_ITEMS,
+    ids::SeriesId,
+    instant::{DAY_MS, HOUR_MS},
+    query::{MAX_PAGE_ITEMS, StartCursor},
+    spaces::calendar::LocalDate,
 };
 use mesto_service::{
     Caller, Failure, Indexed,
-    bookings::{booking::Listing, my_bookings::BookingWithPlace},
+    bookings::{
+        booking_list::{Next, Order},
+        history::Listing,
+        my_bookings::BookingWithPlace,
+    },
 };
 
 use super::{actions, running, status_label, waitlist::held_until};
@@ -35,7 +41,10 @@ const UPCOMING_MAX: usize = 2_000;
 struct ListParams {
     /// `None` for upcoming bookings. Otherwise the history, filtered by a status or unfiltered.
     history: Option<Option<BookingStatus>>,
-    before: Option<BookingId>,
+    before: Option<StartCursor>,
+    /// The first and the last date, each by its own space's clock.
+    from: Option<LocalDate>,
+    to: Option<LocalDate>,
     ignored: IgnoredParams,
 }
 
@@ -44,6 +53,8 @@ impl ListParams {
         let mut params = Self {
             history: None,
             before: None,
+            from: None,
+            to: None,
             ignored: IgnoredParams::default(),
         };
         for (name, value) in form_urlencoded::parse(query.as_bytes()) {
@@ -54,11 +65,67 @@ impl ListParams {
                     let status = params.ignored.known("state", &value, parse_status(&value));
                     params.history = status.map(Some);
                 }
-                "before" => params.before = value.parse().ok(),
+                "before" => params.before = value.parse().ok().map(|Cursor(place)| place),
+                "from" if !value.is_empty() => {
+                    params.from = params.ignored.known("from", &value, value.parse().ok());
+                }
+                "to" if !value.is_empty() => {
+                    params.to = params.ignored.known("to", &value, value.parse().ok());
+                }
                 _ => {}
             }
         }
         params
+    }
+
+    /// It reaches as far as any time zone does.
+    fn listing(&self, status: Option<BookingStatus>) -> Listing {
+        let midnight =
+            |date: LocalDate| Instant::from_ms(u64::from(date.days_since_epoch()) * DAY_MS);
+        Listing {
+            status,
+            from: self.from.map(|it| midnight(it).minus_ms(14 * HOUR_MS)),
+            to: self
+                .to
+                .map(|it| midnight(it).plus_ms(DAY_MS + 12 * HOUR_MS)),
+            order: Order::LatestStart(self.before),
+            limit: PAGE,
+        }
+    }
+
+    fn is_in_period(&self, placed: &BookingWithPlace) -> bool {
+        let (interval, zone) = (
+            placed.shown.details.booking.interval,
+            &placed.shown.details.time_zone,
+        );
+        self.from <= Some(dates::local_date(interval.ends().minus_ms(1), zone))
+            && self
+                .to
+                .is_none_or(|to| dates::local_date(interval.starts(), zone) <= to)
+    }
+
+    fn link(&self, next: Next) -> String {
+        let [from, to] =
+            [self.from, self.to].map(|date| date.map(|it| it.to_string()).unwrap_or_default());
+        let pairs = [
+            ("show", self.name().to_owned()),
+            ("from", from),
+            ("to", to),
+            ("before", Cursor(next).to_string()),
+        ];
+        links::with_given("/bookings", pairs)
+    }
+
+    fn period_form(&self, ctx: &PageContext) -> Markup {
+        html! {
+            form.filter #period method="get" action="/bookings" {
+                input type="hidden" name="show" value=(self.name());
+                @for (name, date) in [("from", self.from), ("to", self.to)] {
+                    label.field { span { (ctx.locale.t(name)) } input type="date" name=(name) value=[date]; }
+                }
+                button { (ctx.locale.t("show")) }
+            }
+        }
     }
 
     fn name(&self) -> &'static str {
@@ -72,30 +139,51 @@ impl ListParams {
     }
 }
 
-/// Returns the current and upcoming bookings, soonest first. The service lists bookings by creation time, so the soonest may be
-/// on any page.
+/// Returns the current and upcoming bookings, soonest first.
 pub(crate) async fn upcoming(
     ctx: &PageContext,
     caller: &Caller,
 ) -> Result<Read<Vec<BookingWithPlace>>, Failure> {
-    let (mut all, mut before) = (Vec::new(), None);
+    let listing = Listing::newest(Some(BookingStatus::Active), MAX_PAGE_ITEMS);
+    let Read { indexed, stale } = collect(ctx, caller, listing, UPCOMING_MAX, |_| true).await?;
+    let indexed = indexed.map(|(mut all, _)| {
+        all.sort_by_key(|placed| placed.shown.details.booking.interval);
+        all
+    });
+    Ok(Read { indexed, stale })
+}
+
+/// Reads pages until there are `enough` wanted bookings, or no more.
+async fn collect(
+    ctx: &PageContext,
+    caller: &Caller,
+    mut listing: Listing,
+    enough: usize,
+    is_wanted: impl Fn(&BookingWithPlace) -> bool,
+) -> Result<Read<(Vec<BookingWithPlace>, Option<Next>)>, Failure> {
+    let mut all = Vec::new();
     loop {
-        let listing = Listing {
-            status: Some(BookingStatus::Active),
-            before,
-            limit: MAX_PAGE_ITEMS,
+        let look = |consistency| {
+            ctx.service()
+                .bookings_with_places(caller, consistency, listing)
         };
-        let service = ctx.service();
-        let look = |consistency| service.bookings_with_places(caller, consistency, listing);
         let Read { indexed, stale } = read(look).await?;
-        let (placed, next) = indexed.value;
-        all.extend(placed);
-        before = next;
-        if before.is_none() || all.len() >= UPCOMING_MAX {
-            all.sort_by_key(|placed| placed.shown.details.booking.interval);
-            let index = indexed.index;
-            let indexed = Indexed { value: all, index };
-            return Ok(Read { indexed, stale });
+        let Indexed {
+            value: (placed, next),
+            index,
+        } = indexed;
+        all.extend(placed.into_iter().filter(&is_wanted));
+        match next.filter(|_| all.len() < enough) {
+            Some(next) => listing.order = listing.order.continued(next),
+            None => {
+                return Ok(Read {
+                    indexed: Indexed {
+                        value: (all, next),
+                        index,
+                    },
+                    stale,
+                });
+            }
         }
     }
 }
@@ -103,24 +191,24 @@ pub(crate) async fn upcoming(
 pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     let caller = ctx.member()?.caller;
     let params = ListParams::parse(query.as_deref().unwrap_or(""));
-    let (placed, next, index, stale) = match params.history {
+    let Read { indexed, stale } = match params.history {
         None => {
             let Read { indexed, stale } = upcoming(&ctx, &caller).await?;
-            (indexed.value, None, indexed.index, stale)
+            let indexed = indexed.map(|all| (all, None));
+            Read { indexed, stale }
         }
         Some(status) => {
-            let listing = Listing {
-                status,
-                before: params.before,
-                limit: PAGE,
-            };
-            let service = ctx.service();
-            let look = |consistency| service.bookings_with_places(&caller, consistency, listing);
-            let Read { indexed, stale } = read(look).await?;
-            let (placed, next) = indexed.value;
-            (placed, next, indexed.index, stale)
+            collect(&ctx, &caller, params.listing(status), PAGE, |it| {
+                params.is_in_period(it)
+            })
+            .await?
         }
     };
+    let Indexed {
+        value: (placed, next),
+        index,
+    } = indexed;
+    let groups = super::group_page::for_others(&ctx, &caller).await?;
     let now = Instant::from_ms(ctx.service().now_ms());
     let locale = &ctx.locale;
     let membership = crate::memberships::summary(&ctx, None).await?;
@@ -131,6 +219,7 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
         div.page-head { h1 { (locale.t("nav-bookings")) } (tabs(&ctx, params.name())) }
         (params.ignored.show(locale))
         (membership)
+        @if params.history.is_some() { (params.period_form(&ctx)) }
         @if placed.is_empty() {
             section.empty {
                 p.lead { @if let Some(own) = own_desk.filter(|_| params.history.is_none()) { (own) } @else { (locale.t(if params.history.is_none() { "none-upcoming" } else { "empty-history" })) } }
@@ -145,9 +234,9 @@ pub(crate) async fn list(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
                 }
             }
         }
-        @if params.history.is_none() { (invitations) }
+        @if params.history.is_none() { (groups) (invitations) }
         @if let Some(next) = next {
-            p { a.button href=(links::with_query("/bookings", [("show", params.name().to_owned()), ("before", next.to_string())])) {
+            p { a.button href=(params.link(next)) {
                 (locale.t("more")) } }
         }
     };
@@ -221,6 +310,8 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
                 @if let Some(notice) = &placed.shown.details.notice { p.user-text { (notice) } }
                 @if let (Some(hold), true) = (booking.hold, open) { p { (held_until(ctx, placed, hold.until)) } }
                 @if booking.is_pending() { p { span.tag.partly { (locale.t("status-pending")) } } }
+                @if booking.unavailable.0.is_some() { p { (super::unavailable_tag(ctx, booking)) } }
+                @if open && super::terms::is_past_deadline(ctx, placed) { (super::terms::deadline(ctx, placed)) }
                 @if !open { p.fine { (status_label(ctx, placed, now)) } }
             }
             @if open {

@@ -3,12 +3,14 @@
 mod book;
 pub(crate) mod check_in;
 pub(crate) mod day_form;
+pub(crate) mod group_page;
 pub(crate) mod groups;
 pub(crate) mod guests;
 mod list;
 pub(crate) mod running;
 pub(crate) mod series;
 pub(crate) mod series_page;
+pub(crate) mod terms;
 pub(crate) mod title;
 pub(crate) mod waitlist;
 mod week;
@@ -38,7 +40,13 @@ use crate::{
     spaces::{DayParams, TimeRange, another_desk, booking_id, traits},
 };
 use mesto_booking::{
-    Instant, accounts::account::User, bookings::booking::BookingStatus, ids::BookingId,
+    Instant,
+    accounts::account::User,
+    bookings::{
+        booking::{Booking, BookingStatus},
+        review::Unavailable,
+    },
+    ids::BookingId,
 };
 use mesto_service::{
     Caller,
@@ -71,11 +79,17 @@ pub(super) async fn show(
     let is_cancelled = placed.shown.status == BookingStatus::Cancelled;
     // The URL may be revisited later, so show the note only if it is still true.
     let note = param("done").filter(|what| match what.as_str() {
-        "cancelled" => is_cancelled && ctx.service().may_restore(&caller, booking),
+        "cancelled" => is_cancelled,
         "booked" | "titled" | "details" | "moved" | "back" | "here" | "ended" => !is_cancelled,
         _ => false,
     });
     let around = Around {
+        can_undo: note.as_deref() == Some("cancelled")
+            && ctx.service().may_restore(&caller, booking),
+        promoted: note
+            .as_ref()
+            .map(|_| promoted(&ctx, &caller, booking))
+            .unwrap_or_default(),
         note,
         waited: param("waited").is_some(),
         related_links: related_links(&ctx, &caller, placed).await,
@@ -132,6 +146,9 @@ pub(super) fn whose(user: Option<&User>) -> Markup {
 struct Around {
     /// The name of the action that has just finished.
     note: Option<String>,
+    can_undo: bool,
+    /// The desks that the waitlist gave the visitor as a result.
+    promoted: Markup,
     /// Whether that took so long that the page explains it.
     waited: bool,
     related_links: Markup,
@@ -170,8 +187,9 @@ fn booking_main(
                     @if booking.is_pending() && matches!(note, "booked" | "moved" | "back") { strong { (locale.t("done-requested")) } }
                     @else { strong { (say(&format!("done-{note}"))) } }
                     @if waited { p { (locale.t("done-waited")) } }
+                    (around.promoted)
                 }
-                @if note == "cancelled" && !is_archived && booking.interval.starts() > day.now {
+                @if around.can_undo && !is_archived && booking.interval.starts() > day.now {
                     form method="post" action={ "/bookings/" (booking.id) "/undo" } data-send {
                         (ctx.hidden_fields())
                         button.small { (locale.t("undo")) }
@@ -202,6 +220,9 @@ fn booking_main(
                 @if booking.is_pending() {
                     p { (locale.t("pending-why")) @if is_anothers { " " a href="/admin/requests" { (locale.t("requests")) } } }
                 }
+                @if let Some(why) = booking.unavailable.0.filter(|_| status == BookingStatus::Active) {
+                    p.alert { strong { (locale.t(unavailable_id(why))) ". " } (locale.t("unavailable-why")) }
+                }
                 (running::check_in(ctx, placed, day.now))
                 (running::check_in_ahead(ctx, placed, day.now))
                 @if booking.checked_in_at.is_some() { p.fine { (icon("check")) " " (say("checked-in")) } }
@@ -217,8 +238,9 @@ fn booking_main(
                 @if upcoming && !is_anothers { p.links { (guests::link(ctx, &placed.space, None, Some(time))) } }
                 @if upcoming {
                     @if let Some(hold) = booking.hold { p { (waitlist::held_until(ctx, placed, hold.until)) } }
+                    (terms::deadline(ctx, placed))
                     div.actions { (actions(ctx, placed))
-                        @if let Some(id) = booking.series { (series_page::cancel_form(ctx, id, Some(booking.interval.starts()), &locale.t("series-cancel-from"))) } }
+                        @if let Some(id) = booking.series.filter(|_| !terms::is_past_deadline(ctx, placed)) { (series_page::cancel_form(ctx, id, Some(booking.interval.starts()), &locale.t("series-cancel-from"))) } }
                 }
                 @if is_anothers { p { a href={ "/admin/bookings?space=" (placed.space.details.slug) } { (locale.t("admin-bookings")) } } }
                 @else { p { a href="/bookings" { (locale.t("all-bookings")) } } }
@@ -232,16 +254,18 @@ fn booking_main(
 fn actions(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
     let locale = &ctx.locale;
     let booking = &placed.shown.details.booking;
+    let is_bound = terms::is_past_deadline(ctx, placed);
+    let change = locale.t(if is_bound { "extend" } else { "move" });
     html! {
         @if let Some(hold) = booking.hold {
             (waitlist::confirm_form(ctx, hold.wait))
             (waitlist::leave_form(ctx, hold.wait, "wait-give-back"))
         } @else {
             a.button.small href={ "/bookings/" (booking.id) "/move" }
-                aria-label={ (locale.t("move")) " " (placed.desk.label) } { (icon("clock")) (locale.t("move")) }
+                aria-label={ (change) " " (placed.desk.label) } { (icon("clock")) (change) }
             @if is_anothers(ctx, placed) {
                 a.button.quiet href={ "/admin/bookings/" (booking.id) "/cancel?back=/bookings/" (booking.id) } { (locale.t("cancel")) }
-            } @else {
+            } @else if !is_bound || placed.is_declinable {
                 (cancel_form(ctx, booking.id, booking.version))
             }
         }
@@ -259,11 +283,49 @@ fn cancel_form(ctx: &PageContext, id: BookingId, version: u32) -> Markup {
     }
 }
 
+/// Tells of the desks that the waitlist gave the visitor because this booking of theirs had changed.
+fn promoted(ctx: &PageContext, caller: &Caller, changed: &Booking) -> Markup {
+    let given = ctx
+        .service()
+        .promoted_with(caller, changed)
+        .unwrap_or_default();
+    html! { @for placed in given {
+        @let (details, booking) = (&placed.shown.details, &placed.shown.details.booking);
+        @let id = if booking.hold.is_some() { "done-held" } else { "done-promoted" };
+        @let when = ctx.interval(booking.interval, &details.time_zone);
+        p.promoted { a href={ "/bookings/" (booking.id) } {
+            (ctx.locale.t_with(id, &[("desk", details.desk_label.to_string().into()), ("when", when.into())])) } }
+    } }
+}
+
+/// As [`promoted`], after the last cancellation among these bookings.
+fn promoted_after(ctx: &PageContext, caller: &Caller, placed: &[BookingWithPlace]) -> Markup {
+    let bookings = placed.iter().map(|it| &it.shown.details.booking);
+    let last = bookings
+        .filter(|it| it.cancelled_at.is_some())
+        .max_by_key(|it| it.index);
+    last.map(|it| promoted(ctx, caller, it)).unwrap_or_default()
+}
+
+pub(crate) const fn unavailable_id(why: Unavailable) -> &'static str {
+    match why {
+        Unavailable::OutOfService => "unavailable-out-of-service",
+        Unavailable::Closed => "unavailable-closed",
+    }
+}
+
+pub(crate) fn unavailable_tag(ctx: &PageContext, booking: &Booking) -> Markup {
+    let why = booking.unavailable.0.filter(|_| booking.is_active());
+    html! { @if let Some(why) = why { " " span.tag.bad { (ctx.locale.t(unavailable_id(why))) } } }
+}
+
 pub(super) fn status_label(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) -> String {
     let booking = &placed.shown.details.booking;
     let is_now = booking.is_running(now) && !booking.is_pending();
     ctx.locale.t(if is_now {
         "status-now"
+    } else if booking.released_at.is_some() {
+        "kind-no-show"
     } else {
         status_id(booking.approval.0, placed.shown.status)
     })

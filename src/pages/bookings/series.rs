@@ -189,6 +189,7 @@ fn form_main(
                 (until.show(ctx, sent.problem))
                 (asked.question_inputs(ctx, sent.form, sent.problem))
                 (asked.approval_note(ctx, "approval-needed"))
+                (super::terms::before_booking(ctx, day.space.id, &[desk.id], Some(when.time.from)))
                 p #total role="status" { (total(ctx, when, desk.kind(), sent, &until.value)) }
                 button.small name="apply" value="yes" formnovalidate { (locale.t("series-recount")) }
                 button.main { (icon("check")) (locale.t(if is_refused { "series-without" } else if asked.needs_approval { "request-confirm-booking" } else { "series-book" })) }

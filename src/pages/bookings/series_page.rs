@@ -19,7 +19,7 @@ use mesto_service::{
     bookings::{my_bookings::BookingWithPlace, series::ShownSeries},
 };
 
-use super::{groups::is_open, row, series::in_the_way};
+use super::{group_page::is_open, row, series::in_the_way};
 use crate::{
     PageError, PageResult,
     meetings::details::Asked,
@@ -82,7 +82,8 @@ async fn page(
     let is_pending = open.iter().any(|it| it.shown.details.booking.is_pending());
     let main = html! {
         @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (locale.t(&if is_pending && note != "cancelled" { "done-requested".to_owned() } else { format!("done-series-{note}") })) } }
+            div.banner.done role="status" { (icon("check")) strong { (locale.t(&if is_pending && note != "cancelled" { "done-requested".to_owned() } else { format!("done-series-{note}") })) }
+                @if note == "cancelled" { (super::promoted_after(ctx, &caller, &placed)) } }
         }
         p.eyebrow { (locale.t("series")) }
         h1 { (describe_rule(locale, &series.rule)) }
@@ -94,7 +95,8 @@ async fn page(
         }
         ol.bookings { @for placed in &placed { (row(ctx, placed, now)) } }
         div.actions {
-            @if !open.is_empty() { (cancel_form(ctx, id, None, &locale.t_with("series-cancel", &[("count", open.len().into())]))) }
+            @let count = open.iter().filter(|it| !super::terms::is_past_deadline(ctx, it)).count();
+            @if count > 0 { (cancel_form(ctx, id, None, &locale.t_with("series-cancel", &[("count", count.into())]))) }
             a.button href="/bookings" { (locale.t("all-bookings")) }
         }
     };

@@ -101,6 +101,7 @@ fn join_main(ctx: &PageContext, when: &SelectedTime, desk: Option<&Desk>) -> Mar
                     label.check { input type="radio" name="how" value="book" checked; span { (locale.t("wait-book")) } }
                     label.check { input type="radio" name="how" value="hold"; span { (locale.t("wait-hold")) } }
                 }
+                (super::terms::before_booking(ctx, day.space.id, &Vec::from_iter(desk.map(|it| it.id)), None))
                 button.main { (icon("clock")) (locale.t("wait-join")) }
             }
             p { a href=(another_desk(&day.space, when.time, hall, None)) { (locale.t_of("another-desk", kind, &[])) } }
@@ -327,6 +328,15 @@ pub(crate) async fn confirm(ctx: PageContext, Path(id): Path<String>, form: Form
                 &format!("/bookings/{booking}?done=booked"),
                 Vec::new(),
             ))
+        }
+        Err(failure) if matches!(failure.refusal(), Some(mesto_booking::Refusal::NotFound(_))) => {
+            Ok(
+                crate::shared::notice::Notice::new(ctx.locale.t("hold-over")).at(
+                    &ctx,
+                    "/waitlist",
+                    "",
+                ),
+            )
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

@@ -50,7 +50,12 @@ pub(super) fn show(
             .iter()
             .filter_map(|date| same_time(&schedule, before, *date));
         let time = times.find(|time| {
-            time.starts() >= day.bookable && !booked.iter().any(|own| own.overlaps(*time))
+            time.starts() >= day.bookable
+                && !booked.iter().any(|own| own.overlaps(*time))
+                && ctx
+                    .caller()
+                    .and_then(|it| ctx.service().refusal_of(it, last.desk.id, *time))
+                    .is_none()
         })?;
         let pairs = [
             ("desk", last.desk.id.to_string()),

@@ -8,7 +8,7 @@ use mesto_booking::{
     meetings::attendee::{Attendee, Person},
     query::MAX_ATTENDED,
 };
-use mesto_service::{Failure, bookings::booking::Listing};
+use mesto_service::{Failure, bookings::history::Listing};
 
 use super::pasted_people::requests;
 use crate::{
@@ -82,11 +82,7 @@ pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
 /// The upcoming meetings that the visitor is invited to.
 pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
     let (caller, locale) = (ctx.caller().ok_or(Failure::Unauthenticated)?, &ctx.locale);
-    let listing = Listing {
-        status: Some(BookingStatus::Active),
-        before: None,
-        limit: MAX_ATTENDED,
-    };
+    let listing = Listing::newest(Some(BookingStatus::Active), MAX_ATTENDED);
     let (mut all, _) = read(|consistency| ctx.service().invitations(caller, consistency, listing))
         .await?
         .indexed
@@ -100,6 +96,7 @@ pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
             li {
                 div.user-text {
                     strong { (when) } " · " (details.desk_label) @if booking.is_pending() { " " span.tag.partly { (locale.t("status-pending")) } }
+                    (crate::bookings::unavailable_tag(ctx, booking))
                     div.fine { (Vec::from_iter(details.title.iter().map(ToString::to_string).chain(invitation.organiser.clone())).join(" · ")) }
                     a.fine href={ "/bookings/" (booking.id) "/calendar.ics" } download { (locale.t("add-to-calendar")) }
                 }

@@ -62,7 +62,7 @@ async fn page(
             (alert(ctx, problem))
             (choice("user", &locale.t("who"), members, &value("user")))
             (bar)
-            @if let Some(choices) = choices { (choices) button.main { (locale.t("book-for-do")) } }
+            @if let Some(choices) = choices { (choices) (crate::bookings::terms::before_booking(ctx, read.indexed.value.space.id, &[], None)) button.main { (locale.t("book-for-do")) } }
             @else { p.lead { (locale.t("day-nothing-free")) } }
         }
     };

@@ -129,6 +129,14 @@ pub(super) fn is_same_origin(headers: &HeaderMap) -> bool {
     }
 }
 
+/// Whether the request says where it comes from, as every current browser's does.
+pub(super) fn names_origin(headers: &HeaderMap) -> bool {
+    headers
+        .get("sec-fetch-site")
+        .is_some_and(|it| it == "same-origin")
+        || headers.contains_key("origin")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -48,28 +48,50 @@ impl PageError {
     /// A failure of a form, which may be sent again where that can help.
     #[must_use]
     pub fn of_form(failure: Failure, ctx: &PageContext, form: &Form) -> Self {
-        match &failure {
-            Failure::Overage(uses) => {
-                return Self::Question(overage::warning(ctx, form, uses).into());
+        let page = match &failure {
+            Failure::Overage(uses) => overage::warning(ctx, form, uses),
+            Failure::Questions(open) => questions::page(ctx, form, open),
+            Failure::Affects(bookings) => crate::admin::affected::warning(ctx, form, bookings),
+            _ => {
+                return Self::Problem(
+                    Box::new(failure.into()),
+                    RetryForm::of(form, ctx.csrf_token()),
+                );
             }
-            Failure::Questions(open) => {
-                return Self::Question(questions::page(ctx, form, open).into());
-            }
-            _ => {}
+        };
+        Self::Question(page.into())
+    }
+
+    /// The refusal of a form whose session has ended. It keeps the input, which only a button sends again.
+    pub(super) fn of_other_session(ctx: &PageContext, form: &Form) -> Self {
+        // With a valid token and no session, the form would lead to the sign-in page and be lost.
+        let can_send = ctx.caller().is_some() || form.is_public();
+        let token = if can_send {
+            ctx.csrf_token()
+        } else {
+            String::new()
+        };
+        Self::Problem(Box::new(super::csrf::refused()), RetryForm::of(form, token))
+    }
+}
+
+impl RetryForm {
+    fn of(form: &Form, token: String) -> Option<Box<Self>> {
+        let pairs = form
+            .repeatable()?
+            .map(|(name, value)| (name.to_owned(), value.to_owned()));
+        Some(Box::new(Self {
+            path: form.path().to_owned(),
+            pairs: pairs.collect(),
+            token,
+        }))
+    }
+
+    fn fields(&self) -> Markup {
+        html! {
+            input type="hidden" name="form" value=(self.token);
+            @for (name, value) in &self.pairs { input type="hidden" name=(name) value=(value); }
         }
-        let pairs = form.repeatable().map(|pairs| {
-            pairs
-                .map(|(name, value)| (name.to_owned(), value.to_owned()))
-                .collect()
-        });
-        let again = pairs.map(|pairs| {
-            Box::new(RetryForm {
-                path: form.path().to_owned(),
-                pairs,
-                token: ctx.csrf_token(),
-            })
-        });
-        Self::Problem(Box::new(failure.into()), again)
     }
 }
 
@@ -139,18 +161,17 @@ fn page(
                 @if !is_read {
                     p { (locale.t(if unknown { "outcome-unknown" } else { "outcome-not-applied" })) }
                 }
+                @if let (Code::FormRefused, Some(ctx), Some(again)) = (code, ctx, again) { (kept_input(ctx, again)) }
                 div.actions {
                     @if let (Some(again), true) = (again, code.retryable()) {
                         form method="post" action=(again.path) data-send data-again {
-                            input type="hidden" name="form" value=(again.token);
-                            @for (name, value) in &again.pairs {
-                                input type="hidden" name=(name) value=(value);
-                            }
+                            (again.fields())
                             button.main { (locale.t("again")) }
                         }
                     } @else if code.retryable() && is_read {
                         a.button.main href=(links::own(&locale.here).unwrap_or("/")) { (locale.t("again")) }
                     }
+                    @if let Some(ctx) = ctx { (next_step(ctx, problem)) }
                     @if let (Code::FormRefused, Some(ctx)) = (code, ctx) { (back_link(ctx)) }
                     a.button href="/" { (locale.t("to-start")) }
                 }
@@ -173,17 +194,49 @@ fn page(
 }
 
 /// Tells a signed-out visitor that members may see more, with the link that signs in and comes back. A member who must still verify
-/// their address is sent to the profile instead.
+/// their address is told so instead.
 pub(crate) fn sign_in_hint(ctx: &PageContext) -> Markup {
     if ctx.caller().is_some() {
         return html! {
             p { (ctx.locale.t("verify-to-see")) }
-            p { a.button.main #verify-to-see href="/profile" { (ctx.locale.t("email-verify")) } }
+            (crate::accounts::email_links::verification_notice(ctx))
         };
     }
     html! {
         p { (ctx.locale.t("sign-in-to-see")) }
         p { a.button.main #sign-in-to-see href=(ctx.sign_in()) { (ctx.locale.t("sign-in")) } }
+    }
+}
+
+/// The link that leads out of a problem, if one does.
+pub(crate) fn next_step(ctx: &PageContext, problem: &Problem) -> Markup {
+    let (link, label) = match problem.code() {
+        Code::SignInTooOld => (
+            links::replacing(&ctx.sign_in(), "again", Some("1")),
+            "sign-in",
+        ),
+        Code::EmailUnverified if !problem.is_anothers() => ("/profile".to_owned(), "email-verify"),
+        _ => return html! {},
+    };
+    html! { a.button href=(link) { (ctx.locale.t(label)) } }
+}
+
+/// Offers to send a form of another session again.
+fn kept_input(ctx: &PageContext, again: &RetryForm) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        form.stack #kept-input method="post" action=(again.path) {
+            (again.fields())
+            @match &ctx.visitor {
+                Visitor::Member(member) => p.user-text { (locale.t_with("input-kept-as", &[("name", member.name.clone().into())])) },
+                _ if again.token.is_empty() => {
+                    p { (locale.t("input-kept-sign-in")) }
+                    p { a.button.main href="/sign-in" target="_blank" { (locale.t("sign-in")) } }
+                },
+                _ => {},
+            }
+            p { button { (locale.t("input-send")) } }
+        }
     }
 }
 

@@ -20,7 +20,11 @@ use mesto_service::{
     Context, IdempotencyKey, Write, bookings::channel::Channel, meetings::questions::GivenAnswers,
 };
 
-use super::{context::PageContext, csrf};
+use super::{
+    context::{PageContext, Visitor},
+    csrf,
+};
+use crate::PageError;
 
 /// The most fields that a form may have.
 pub(super) const FIELDS_MAX: usize = 1_024;
@@ -34,6 +38,8 @@ const FILE_PREFIX: &str = "file:";
 pub(crate) const ANSWER_PREFIX: &str = "answers/";
 /// The field of a form that has shown the warning of overage.
 pub(crate) const OVERAGE_ACCEPTED: &str = "overage";
+/// The field of a form that has shown whom its edit affects.
+pub(crate) const EDIT_CONFIRMED: &str = "confirmed";
 
 /// A form that was sent from one of our pages.
 #[derive(Debug, Clone)]
@@ -82,6 +88,12 @@ impl Form {
         &self.path
     }
 
+    /// Whether a visitor without an account can send it.
+    pub(super) fn is_public(&self) -> bool {
+        let starts = ["/password-reset", "/email-verification", "/requests"];
+        starts.iter().any(|it| self.path.starts_with(it)) || self.path.ends_with("/request")
+    }
+
     /// Returns the fields to resubmit if the outcome is unknown, or `None` if the form has a password or a file.
     pub fn repeatable(&self) -> Option<impl Iterator<Item = (&str, &str)>> {
         let mut names = self.fields.keys();
@@ -99,11 +111,13 @@ impl Form {
         pairs.chain([("key", self.key.as_str()), ("page", self.page.as_str())])
     }
 
-    /// The channel of a form that books: its consent to overage, and its language's decimal mark.
+    /// The channel of a form that books or affects bookings: whether it has shown its warning, and its language's decimal mark.
     #[must_use]
     pub fn channel(&self) -> Channel {
         Channel::Form {
-            accepts_overage: self.optional(OVERAGE_ACCEPTED).is_some(),
+            is_confirmed: [OVERAGE_ACCEPTED, EDIT_CONFIRMED]
+                .iter()
+                .any(|it| self.optional(it).is_some()),
             decimal_mark: self.decimal_mark,
         }
     }
@@ -148,40 +162,49 @@ impl Form {
 }
 
 impl FromRequest<Arc<App>> for Form {
-    type Rejection = Problem;
+    type Rejection = PageError;
 
-    async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, Problem> {
+    async fn from_request(request: Request, app: &Arc<App>) -> Result<Self, PageError> {
         let (mut parts, body) = request.into_parts();
         let ctx = PageContext::from_request_parts(&mut parts, app).await?;
         if !csrf::is_same_origin(&parts.headers) {
-            return Err(csrf::refused());
+            return Err(csrf::refused().into());
         }
+        let is_from_browser = csrf::names_origin(&parts.headers);
         if !has_media_type(&parts.headers, "application/x-www-form-urlencoded") {
             return Err(Problem::new(
                 Code::UnsupportedMediaType,
                 "send the form as application/x-www-form-urlencoded",
-            ));
+            )
+            .into());
         }
         let path = parts.uri.path().to_owned();
         let limits = app.service().limits();
         let request = Request::from_parts(parts, body);
         let body = read(request, limits, limits.body_bytes).await?;
-        Self::checked(ctx, path, form_urlencoded::parse(&body).into_owned())
+        Self::checked(
+            &ctx,
+            path,
+            form_urlencoded::parse(&body).into_owned(),
+            is_from_browser,
+        )
     }
 }
 
 impl Form {
-    /// The form with these fields, if they hold the CSRF token.
+    /// The form with these fields, if they hold the CSRF token. If they do not and `keeps_input`, the error page offers to send them
+    /// again.
     pub(super) fn checked(
-        ctx: PageContext,
+        ctx: &PageContext,
         path: String,
         pairs: impl IntoIterator<Item = (String, String)>,
-    ) -> Result<Self, Problem> {
+        keeps_input: bool,
+    ) -> Result<Self, PageError> {
         let mut fields: BTreeMap<String, Vec<String>> = BTreeMap::new();
         for (number, (name, value)) in pairs.into_iter().enumerate() {
             if number == FIELDS_MAX {
                 let why = format!("a form may have {FIELDS_MAX} fields");
-                return Err(Problem::new(Code::PayloadTooLarge, why));
+                return Err(Problem::new(Code::PayloadTooLarge, why).into());
             }
             fields.entry(name).or_default().push(value);
         }
@@ -194,18 +217,23 @@ impl Form {
         ctx.set_return_page(&page);
         // If the session was opened and the rest of the response was lost, the form is sent again with the new cookies.
         let is_sign_in_retry = opens_session(&path) && ctx.is_anonymous_csrf_token(&token);
-        if !ctx.is_valid_csrf_token(&token) && !is_sign_in_retry {
-            return Err(csrf::refused());
-        }
-        let key = key.chars().take(KEY_BYTES_MAX).collect();
-        Ok(Self {
+        let form = Self {
             decimal_mark: ctx.locale.decimal_mark(),
-            context: ctx.context,
+            context: ctx.context.clone(),
             path,
-            key,
+            key: key.chars().take(KEY_BYTES_MAX).collect(),
             page,
             fields,
-        })
+        };
+        if ctx.is_valid_csrf_token(&token) || is_sign_in_retry {
+            Ok(form)
+        } else if form.path == "/sign-out" && matches!(ctx.visitor, Visitor::Anonymous) {
+            Err(PageError::Redirect("/".to_owned()))
+        } else if keeps_input {
+            Err(PageError::of_other_session(ctx, &form))
+        } else {
+            Err(csrf::refused().into())
+        }
     }
 }
 

@@ -96,6 +96,7 @@ pub(crate) fn alert(ctx: &PageContext, problem: Option<&Problem>) -> Markup {
         div.alert role="alert" {
             strong { (title(&ctx.locale, problem)) }
             p { (explanation(&ctx.locale, problem)) }
+            (super::errors::next_step(ctx, problem))
         }
     }
 }

@@ -102,7 +102,7 @@ async fn read(
             }
         }
     }
-    let form = Form::checked(ctx, path, pairs)?;
+    let form = Form::checked(&ctx, path, pairs, false)?;
     if files.iter().map(|file| file.bytes.len()).sum::<usize>() > max_bytes {
         return Err(too_large(max_bytes).into());
     }

@@ -73,9 +73,12 @@ pub(crate) async fn book(ctx: PageContext, Path(space): Path<String>, form: Form
         starts_at: time.from,
         ends_at: Some(time.to),
     };
-    // Questions and a request need the confirmation page.
+    // Questions, a request and a booking that cannot be cancelled need the confirmation page.
     let asked = Asked::at(&ctx, desk).await;
-    if asked.needs_approval || asked.questions.iter().any(|it| it.is_required) {
+    if asked.needs_approval
+        || asked.questions.iter().any(|it| it.is_required)
+        || crate::bookings::terms::is_binding(&ctx, view.day.space.id, &[desk], time.from)
+    {
         let pairs = [
             ("desk", desk.to_string()),
             ("starts_at", links::instant(time.from)),

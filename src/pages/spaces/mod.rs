@@ -312,7 +312,7 @@ impl<'a> View<'a> {
     }
 
     /// The wanted time, in whole slots of a desk.
-    fn chosen_for(&self, desk: &Desk) -> Option<TimeRange> {
+    pub(crate) fn chosen_for(&self, desk: &Desk) -> Option<TimeRange> {
         Some(self.chosen?.widened_for(self.day, desk))
     }
 

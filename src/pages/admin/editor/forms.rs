@@ -61,7 +61,8 @@ pub(crate) async fn save_desk(
             let (draft, keyed) = (draft_of(floor, vec![desk]), form.write());
             let version = form.text("version").parse().ok();
             let at = (space.as_str(), Some(hall.as_str()));
-            let call = || service.put_floor(admin, &keyed, at, draft.clone(), version);
+            let call =
+                || service.put_floor(admin, &keyed, form.channel(), at, draft.clone(), version);
             write(call).await.0
         }
         Err(failure) => Err(failure),

@@ -117,7 +117,7 @@ async fn bookings(
         status: Some(status),
         from: None,
         to: None,
-        order: Order::Newest(None),
+        order: Order::LatestStart(None),
         limit,
         approval: None,
     };
@@ -137,6 +137,7 @@ fn booking_table(ctx: &PageContext, bookings: &[Listed]) -> Markup {
                     (ctx.interval(booking.interval, &details.time_zone))
                     @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
                     @if booking.released_at.is_some() { " " span.tag.bad { (locale.t("kind-no-show")) } }
+                    (crate::bookings::unavailable_tag(ctx, booking))
                 }
                 td.do { @if booking.interval.starts().as_ms() > now_ms { (cancel::link(ctx, listed, ctx.back())) } }
             }

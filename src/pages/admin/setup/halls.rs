@@ -302,8 +302,14 @@ async fn take_shape(
     let (unkeyed, version) = (Write::unkeyed(&ctx.context), Some(floor.hall.version));
     let place = (space, Some(hall));
     let call = || {
-        ctx.service()
-            .put_floor(admin, &unkeyed, place, draft.clone(), version)
+        ctx.service().put_floor(
+            admin,
+            &unkeyed,
+            mesto_service::bookings::channel::Channel::Api,
+            place,
+            draft.clone(),
+            version,
+        )
     };
     write(call).await.0.map(drop)
 }

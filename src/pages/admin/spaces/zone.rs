@@ -243,7 +243,7 @@ pub(crate) async fn save(
         )?;
         let (keyed, at) = (form.write(), (space.as_str(), Some(hall.as_str())));
         let version = Some(form.text("version").parse().unwrap_or(floor.hall.version));
-        write(|| service.put_floor(admin, &keyed, at, draft.clone(), version))
+        write(|| service.put_floor(admin, &keyed, form.channel(), at, draft.clone(), version))
             .await
             .0
     };

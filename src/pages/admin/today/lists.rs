@@ -112,7 +112,7 @@ fn row(screen: &Screen<'_>, listed: &Listed, is_due: bool) -> Markup {
     html! {
         tr id=(booking.id) {
             th scope="row" { (who(ctx, listed)) }
-            td { a href={ "/bookings/" (booking.id) } { (details.desk_label) } }
+            td { a href={ "/bookings/" (booking.id) } { (details.desk_label) } (crate::bookings::unavailable_tag(ctx, booking)) }
             td.when { (locale.span(booking.interval, zone)) @if let Some(note) = note { span.fine { (note) } } }
             td.do { div.row-do {
                 @if is_due && today.date == today.today {

@@ -60,6 +60,7 @@ const FAMILIES: &[&str] = &[
 /// Endings that code adds to an id that it names.
 const ENDINGS: &[&str] = &[
     "-of-guest",
+    "-place",
     "-subject",
     "-action",
     "-by-another",

@@ -166,7 +166,7 @@ order-newest = Neueste zuerst
 order-why = Die neuesten stehen oben. Um nach Beginn zu sortieren, wählen Sie einen Standort und den Status „Anstehend“.
 user-unknown = Zu dieser E-Mail-Adresse gibt es kein Konto.
 clear = Mehrere stornieren
-clear-why = Storniert alle noch nicht begonnenen Buchungen in diesem Zeitraum. Um neue Buchungen zu verhindern, sperren Sie zuerst die Plätze.
+clear-why = Storniert alle Buchungen in diesem Zeitraum, die noch nicht begonnen haben.
 clear-hall = Bereich
 clear-notice = Nachricht an betroffene Mitglieder
 clear-notice-hint = Wird bei jeder stornierten Buchung angezeigt. Bis zu 280 Zeichen.
@@ -649,3 +649,17 @@ clash-now = Aktueller Wert: { $value }
 clash-nothing = Derzeit leer
 field-url-malformed = Geben Sie eine gültige URL ein, die mit https:// beginnt und kein Passwort enthält. Schreiben Sie internationale Hostnamen in der Form mit xn--.
 field-events-unknown-value = Wählen Sie mindestens ein Ereignis oder alle Ereignisse.
+
+## The bookings that an edit affects
+
+affected-title = Diese Änderung betrifft Buchungen
+affected-why = Noch ist nichts gespeichert. Wenn Sie speichern, bleiben diese Buchungen bestehen, und die Betroffenen erhalten eine E-Mail. Wer seine Buchung nicht nutzen kann, darf sie auch nach der Frist verschieben oder stornieren.
+affected-save = Speichern und benachrichtigen
+affected-renamed = Erhält einen anderen Namen oder Typ
+affected-more = … und möglicherweise weitere
+clear-block = Diese Zeit gesperrt lassen, damit sie niemand neu bucht, auch nicht über die Warteliste
+clear-blocked = Die Zeit bleibt gesperrt. Entfernen Sie die Sperren, um sie wieder zu öffnen.
+clear-preview = Betroffene Buchungen anzeigen
+clear-nobody = Es würde keine Buchung storniert.
+kind-place-changed = Gebuchter Platz geändert
+kind-organiser-email-due = E-Mail an die buchende Person einer Gruppe

@@ -566,7 +566,7 @@ problem-code-rejected-why = Dieser Code ist falsch oder wurde schon verwendet. W
 problem-insufficient-scope = Zugriff verweigert
 problem-insufficient-scope-why = Dieses Token hat dafür keine Berechtigung.
 problem-sign-in-too-old = Zum Fortfahren erneut anmelden
-problem-sign-in-too-old-why = Melden Sie sich zur Sicherheit ab und wieder an, und versuchen Sie es dann erneut.
+problem-sign-in-too-old-why = Aus Sicherheitsgründen braucht diese Änderung eine frische Anmeldung.
 problem-guests-not-allowed = Hier können Sie nicht für Gäste buchen
 problem-guests-not-allowed-why = Bitten Sie den Empfang, für Ihren Gast zu buchen.
 problem-email-unverified = Ihre E-Mail-Adresse ist nicht bestätigt
@@ -592,7 +592,7 @@ problem-session-unknown-why = Ihre Sitzung wurde beendet.
 problem-refresh-token-reused = Bitte melden Sie sich erneut an
 problem-refresh-token-reused-why = Sie wurden aus Sicherheitsgründen abgemeldet.
 problem-form-refused = Dieses Formular ist abgelaufen
-problem-form-refused-why = Sie haben sich nach dem Öffnen an- oder abgemeldet, oder es wurde von einer anderen Website gesendet. Gehen Sie zurück, laden Sie die Seite neu und versuchen Sie es erneut.
+problem-form-refused-why = Sie haben sich nach dem Öffnen an- oder abgemeldet, oder es wurde von einer anderen Website gesendet.
 problem-forbidden = Zugriff verweigert
 problem-forbidden-why = Dafür fehlt Ihnen die Berechtigung.
 problem-not-found = Seite nicht gefunden
@@ -799,3 +799,38 @@ series-total = Bis zu { $count ->
     } mit { $time } insgesamt.
 series-left = In dem Monat sind noch höchstens { $time } buchbar, auch über das Kontingent hinaus.
 series-recount = Summe aktualisieren
+
+## Terms, and changes that others make
+
+extend = Verlängern
+terms-cancel = Sie können eine Buchung bis { $time } vor Beginn stornieren oder ändern.
+terms-binding = Diese Buchung können Sie nicht mehr stornieren oder verschieben: Die Frist endet { $time } vor Beginn.
+terms-check-in = Checken Sie spätestens { $time } nach Beginn ein, sonst wird die Buchung freigegeben.
+deadline-ahead = Stornieren oder ändern können Sie bis { $time }.
+deadline-passed = Die Stornofrist endete am { $time }. Der Empfang hilft Ihnen weiter.
+unavailable-out-of-service = Außer Betrieb
+unavailable-closed = Zu dieser Zeit geschlossen
+unavailable-why = Das hat sich nach der Buchung geändert, daher gilt keine Stornofrist. Verschieben oder stornieren Sie sie.
+done-promoted = Sie standen auf der Warteliste, daher ist jetzt { $desk } für Sie gebucht: { $when }
+done-held = Sie standen auf der Warteliste, daher ist jetzt { $desk } für Sie reserviert: { $when }
+hold-over = Dieses Angebot ist abgelaufen. Suchen Sie einen freien Platz oder setzen Sie sich erneut auf die Warteliste.
+groups-for-others = Für andere gebucht
+seat-moved = verschoben, gehört nicht mehr zur Gruppe
+
+## Links and forms that no longer work as they are
+
+input-kept-as = Ihre Eingaben sind erhalten. Sie sind jetzt als { $name } angemeldet und können sie erneut senden.
+input-kept-sign-in = Ihre Eingaben sind erhalten. Melden Sie sich in einem neuen Tab an, kehren Sie hierher zurück und senden Sie sie erneut.
+input-send = Erneut senden
+verify-link-sent = Bestätigen Sie Ihre E-Mail-Adresse, um zu buchen. Wir haben einen Link an { $email } gesendet.
+verify-link-needed = Ihre E-Mail-Adresse { $email } ist noch nicht bestätigt.
+email-verified-already = Ihre E-Mail-Adresse ist bereits bestätigt. Um sie zu ändern, fordern Sie im Profil einen neuen Link an.
+email-verify-sign-in = Wenn Sie ihn schon benutzt haben, ist nichts weiter zu tun. Melden Sie sich sonst an und fordern Sie einen neuen Link an.
+invitation-dead = Diese Einladung wurde benutzt, ist abgelaufen oder wurde zurückgezogen. Wenn Sie ein Konto haben, melden Sie sich an. Bitten Sie sonst um eine neue Einladung.
+invitation-has-account = Die eingeladene Adresse hat bereits ein Konto. Zum Anmelden brauchen Sie die Einladung nicht.
+invitation-role-not-given = Eine Einladung gibt ihre Rolle nur einem neuen Konto. Bitten Sie bei einem bestehenden Konto einen Administrator, die Rolle zu ändern.
+invitation-new-account = Diese Einladung gilt für ein neues Konto
+invitation-signed-in = Sie sind als { $name } angemeldet.
+invitation-sign-out = Abmelden und annehmen
+only-admin = Sie sind der einzige Administrator. Ohne Sie kann niemand Standorte und Mitglieder verwalten, bis der Betreiber des Servers jemanden ernennt.
+only-admin-add = Ernennen Sie zuerst jemand anderen

@@ -73,3 +73,4 @@ kind-identity-linked = Mit Identitätsanbieter verknüpft
 kind-identities-unlinked = Von Identitätsanbietern getrennt
 kind-email-changed = E-Mail-Adresse geändert
 kind-password-removed = Passwort entfernt
+sso-other-account = Der Anbieter hat Sie mit einer anderen Adresse angemeldet als der Ihres Kontos. Melden Sie sich zuerst ab, um diese Adresse zu nutzen, oder ändern Sie Ihre E-Mail-Adresse im Profil, um beide zu verknüpfen.

@@ -166,7 +166,7 @@ order-newest = Newest first
 order-why = Sorted by newest first. To sort by start time, select one space and the status “Upcoming”.
 user-unknown = No account uses this email address.
 clear = Bulk cancel
-clear-why = Cancels all bookings in this period that haven't started yet. To prevent new bookings, block the desks first.
+clear-why = Cancels all bookings in this period that haven't started yet.
 clear-hall = Hall
 clear-notice = Message to affected members
 clear-notice-hint = Shown with each cancelled booking. Up to 280 characters.
@@ -650,3 +650,17 @@ clash-now = Current value: { $value }
 clash-nothing = Currently blank
 field-url-malformed = Enter a valid URL that starts with https:// and contains no password. Write an international host in its xn-- form.
 field-events-unknown-value = Select at least one event, or choose all events.
+
+## The bookings that an edit affects
+
+affected-title = This change affects bookings
+affected-why = Nothing is saved yet. If you save, these bookings stay and their holders are emailed. Those who cannot use theirs may move or cancel it past the deadline.
+affected-save = Save and tell them
+affected-renamed = Gets another name or kind
+affected-more = … and possibly more
+clear-block = Keep this time closed, so that nobody books it again, not even from the waitlist
+clear-blocked = The time stays closed. Remove its blocks to open it again.
+clear-preview = Show whose bookings these are
+clear-nobody = No bookings would be cancelled.
+kind-place-changed = Booked place changed
+kind-organiser-email-due = Email to a group’s organiser

@@ -39,3 +39,4 @@ finding-no-fault-tolerance = One more failure would stop booking
 finding-metrics-open = The metrics are open to anyone
 finding-old-cluster-alive = The cluster that this one was restored from may still run
 finding-restored-copy = This is a restored copy
+finding-webhook-stopped = A webhook has stopped

@@ -566,7 +566,7 @@ problem-code-rejected-why = This code is incorrect or has already been used. Wai
 problem-insufficient-scope = Access denied
 problem-insufficient-scope-why = This token doesn't have permission to do this.
 problem-sign-in-too-old = Sign in again to continue
-problem-sign-in-too-old-why = For security, sign out and sign back in, then try again.
+problem-sign-in-too-old-why = For security, this change needs a recent sign-in.
 problem-guests-not-allowed = You can't book for guests here
 problem-guests-not-allowed-why = Ask the front desk to book for your guest.
 problem-email-unverified = Your email is not verified
@@ -592,7 +592,7 @@ problem-session-unknown-why = Your session has ended.
 problem-refresh-token-reused = Please sign in again
 problem-refresh-token-reused-why = You were signed out for security reasons.
 problem-form-refused = This form has expired
-problem-form-refused-why = You signed in or out after opening it, or it was sent from another site. Go back, reload the page and try again.
+problem-form-refused-why = You signed in or out after opening it, or it was sent from another site.
 problem-forbidden = Access denied
 problem-forbidden-why = You don't have permission to do this.
 problem-not-found = Page not found
@@ -805,3 +805,38 @@ series-total = Up to { $count ->
     }, { $time } in all.
 series-left = You can book at most { $time } more in that month, including any overage.
 series-recount = Update the total
+
+## Terms, and changes that others make
+
+extend = Extend
+terms-cancel = You can cancel or change a booking up to { $time } before it starts.
+terms-binding = You won't be able to cancel or move this booking: the cancellation deadline is { $time } before the start.
+terms-check-in = Check in within { $time } of the start, or the booking is released.
+deadline-ahead = You can cancel or change it until { $time }.
+deadline-passed = The cancellation deadline was { $time }. Contact the front desk for help.
+unavailable-out-of-service = Out of service
+unavailable-closed = Closed at this time
+unavailable-why = This changed after the booking was made, so no cancellation deadline applies. Move it or cancel it.
+done-promoted = You were on the waitlist, so { $desk } is now booked for you: { $when }
+done-held = You were on the waitlist, so { $desk } is now held for you: { $when }
+hold-over = This offer has ended. Look for a free place, or join the waitlist again.
+groups-for-others = Booked for others
+seat-moved = moved, and no longer part of the group
+
+## Links and forms that no longer work as they are
+
+input-kept-as = Your input is kept. You are now signed in as { $name }, and can send it again.
+input-kept-sign-in = Your input is kept. Sign in in a new tab, come back here, and send it again.
+input-send = Send again
+verify-link-sent = Verify your email to book. We have sent a link to { $email }.
+verify-link-needed = Your email { $email } is not verified yet.
+email-verified-already = Your email is already verified. To change it, ask for a new link in your profile.
+email-verify-sign-in = If you have used it, there is nothing more to do. Otherwise sign in and ask for a new link.
+invitation-dead = This invitation has been used, has expired or was withdrawn. If you have an account, sign in. Otherwise ask the person who invited you for a new one.
+invitation-has-account = The invited address already has an account, so this invitation is not needed to sign in.
+invitation-role-not-given = An invitation gives its staff role only to a new account. For an existing account, ask an administrator to change the role under People.
+invitation-new-account = This invitation is for a new account
+invitation-signed-in = You are signed in as { $name }.
+invitation-sign-out = Sign out and accept
+only-admin = You are the only administrator. Without you, nobody can manage the spaces and members until the server’s operator appoints another.
+only-admin-add = Make somebody else an administrator first

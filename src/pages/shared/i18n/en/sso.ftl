@@ -73,3 +73,4 @@ kind-identity-linked = Linked to identity provider
 kind-identities-unlinked = Unlinked from identity providers
 kind-email-changed = Email address changed
 kind-password-removed = Password removed
+sso-other-account = The provider has signed you in with another address than that of your present account. Sign out first to use that address, or change your email in your profile to link the two.

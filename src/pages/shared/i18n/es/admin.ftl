@@ -166,7 +166,7 @@ order-newest = Más recientes primero
 order-why = Las más recientes aparecen primero. Para ordenar por hora de inicio, seleccione un espacio y el estado «Próximas».
 user-unknown = Ninguna cuenta usa esta dirección de correo.
 clear = Cancelación masiva
-clear-why = Cancela todas las reservas de este periodo que aún no hayan empezado. Para impedir nuevas reservas, bloquee primero los puestos.
+clear-why = Cancela todas las reservas de este periodo que aún no han empezado.
 clear-hall = Sala
 clear-notice = Mensaje para los miembros afectados
 clear-notice-hint = Se muestra con cada reserva cancelada. Hasta 280 caracteres.
@@ -649,3 +649,17 @@ clash-now = Valor actual: { $value }
 clash-nothing = Actualmente en blanco
 field-url-malformed = Escriba una URL válida que empiece por https:// y no contenga contraseña. Escriba los dominios internacionales en su forma xn--.
 field-events-unknown-value = Seleccione al menos un evento o elija todos.
+
+## The bookings that an edit affects
+
+affected-title = Este cambio afecta a reservas
+affected-why = Aún no se ha guardado nada. Si guarda, estas reservas se mantienen y sus titulares reciben un correo. Quien no pueda usar la suya podrá moverla o cancelarla fuera de plazo.
+affected-save = Guardar y avisar
+affected-renamed = Cambia de nombre o de tipo
+affected-more = … y quizá más
+clear-block = Mantener cerrado este periodo para que nadie vuelva a reservarlo, tampoco desde la lista de espera
+clear-blocked = El periodo sigue cerrado. Quite sus bloqueos para reabrirlo.
+clear-preview = Ver de quién son las reservas
+clear-nobody = No se cancelaría ninguna reserva.
+kind-place-changed = Puesto reservado modificado
+kind-organiser-email-due = Correo a quien organiza un grupo

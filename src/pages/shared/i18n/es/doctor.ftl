@@ -39,3 +39,4 @@ finding-no-fault-tolerance = Un fallo más detendría las reservas
 finding-metrics-open = Las métricas están abiertas a cualquiera
 finding-old-cluster-alive = El clúster del que se restauró este puede seguir en marcha
 finding-restored-copy = Esta es una copia restaurada
+finding-webhook-stopped = Un webhook se ha detenido

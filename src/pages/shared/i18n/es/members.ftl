@@ -563,7 +563,7 @@ problem-code-rejected-why = Este código es incorrecto o ya se ha usado. Espere 
 problem-insufficient-scope = Acceso denegado
 problem-insufficient-scope-why = Este token no tiene permiso para hacer esto.
 problem-sign-in-too-old = Vuelva a iniciar sesión para continuar
-problem-sign-in-too-old-why = Por seguridad, cierre la sesión, vuelva a iniciarla e inténtelo de nuevo.
+problem-sign-in-too-old-why = Por seguridad, este cambio requiere un inicio de sesión reciente.
 problem-guests-not-allowed = Aquí no puede reservar para invitados
 problem-guests-not-allowed-why = Pida a recepción que reserve para su invitado.
 problem-email-unverified = Su correo no está verificado
@@ -589,7 +589,7 @@ problem-session-unknown-why = Su sesión ha finalizado.
 problem-refresh-token-reused = Vuelva a iniciar sesión
 problem-refresh-token-reused-why = Su sesión se cerró por motivos de seguridad.
 problem-form-refused = Este formulario ha caducado
-problem-form-refused-why = Inició o cerró sesión después de abrirlo, o se envió desde otro sitio. Vuelva atrás, recargue la página e inténtelo de nuevo.
+problem-form-refused-why = Inició o cerró sesión después de abrirlo, o se envió desde otro sitio.
 problem-forbidden = Acceso denegado
 problem-forbidden-why = No tiene permiso para hacer esto.
 problem-not-found = Página no encontrada
@@ -799,3 +799,38 @@ series-total = Hasta { $count ->
     }, { $time } en total.
 series-left = Ese mes se pueden reservar como máximo { $time } más, incluido el exceso.
 series-recount = Actualizar el total
+
+## Terms, and changes that others make
+
+extend = Ampliar
+terms-cancel = Puede cancelar o cambiar una reserva hasta { $time } antes de que empiece.
+terms-binding = No podrá cancelar ni mover esta reserva: el plazo de cancelación termina { $time } antes del inicio.
+terms-check-in = Registre su llegada como máximo { $time } después del inicio; si no, la reserva se libera.
+deadline-ahead = Puede cancelarla o cambiarla hasta: { $time }.
+deadline-passed = El plazo de cancelación terminó: { $time }. Pida ayuda en recepción.
+unavailable-out-of-service = Fuera de servicio
+unavailable-closed = Cerrado a esa hora
+unavailable-why = Esto cambió después de reservar, así que no hay plazo de cancelación. Mueva o cancele la reserva.
+done-promoted = Estaba en la lista de espera, así que ahora tiene reservado { $desk }: { $when }
+done-held = Estaba en la lista de espera, así que ahora le guardamos { $desk }: { $when }
+hold-over = Esta oferta ha terminado. Busque un puesto libre o vuelva a la lista de espera.
+groups-for-others = Reservado para otras personas
+seat-moved = se movió y ya no forma parte del grupo
+
+## Links and forms that no longer work as they are
+
+input-kept-as = Lo que escribió se conserva. Ahora ha iniciado sesión como { $name } y puede enviarlo de nuevo.
+input-kept-sign-in = Lo que escribió se conserva. Inicie sesión en otra pestaña, vuelva aquí y envíelo de nuevo.
+input-send = Enviar de nuevo
+verify-link-sent = Verifique su correo para reservar. Hemos enviado un enlace a { $email }.
+verify-link-needed = Su correo { $email } aún no está verificado.
+email-verified-already = Su correo ya está verificado. Para cambiarlo, pida un enlace nuevo en su perfil.
+email-verify-sign-in = Si ya lo usó, no hay nada más que hacer. Si no, inicie sesión y pida un enlace nuevo.
+invitation-dead = Esta invitación ya se usó, ha caducado o se retiró. Si tiene una cuenta, inicie sesión. Si no, pida una nueva a quien le invitó.
+invitation-has-account = La dirección invitada ya tiene una cuenta, así que no necesita la invitación para entrar.
+invitation-role-not-given = Una invitación solo da su rol a una cuenta nueva. Para una cuenta existente, pida a un administrador que cambie el rol.
+invitation-new-account = Esta invitación es para una cuenta nueva
+invitation-signed-in = Ha iniciado sesión como { $name }.
+invitation-sign-out = Cerrar sesión y aceptar
+only-admin = Es usted el único administrador. Sin usted, nadie podrá gestionar los espacios ni los miembros hasta que quien opera el servidor nombre a otro.
+only-admin-add = Nombre antes a otro administrador

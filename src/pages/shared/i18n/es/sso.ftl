@@ -73,3 +73,4 @@ kind-identity-linked = Vinculado a un proveedor de identidad
 kind-identities-unlinked = Desvinculado de los proveedores de identidad
 kind-email-changed = Dirección de correo cambiada
 kind-password-removed = Contraseña eliminada
+sso-other-account = El proveedor le ha identificado con una dirección distinta a la de su cuenta actual. Cierre sesión para usarla, o cambie su correo en el perfil para vincularlas.

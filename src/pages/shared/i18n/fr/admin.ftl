@@ -166,7 +166,7 @@ order-newest = Plus récentes d’abord
 order-why = Les plus récentes figurent en premier. Pour trier par heure de début, choisissez un espace et le statut « À venir ».
 user-unknown = Aucun compte n’utilise cette adresse e-mail.
 clear = Annulation groupée
-clear-why = Annule toutes les réservations de cette période qui n’ont pas commencé. Pour en empêcher de nouvelles, bloquez d’abord les postes.
+clear-why = Annule toutes les réservations de cette période qui n’ont pas encore commencé.
 clear-hall = Salle
 clear-notice = Message aux membres concernés
 clear-notice-hint = Affiché avec chaque réservation annulée. 280 caractères au plus.
@@ -649,3 +649,17 @@ clash-now = Valeur actuelle : { $value }
 clash-nothing = Actuellement vide
 field-url-malformed = Saisissez une URL valide commençant par https:// et sans mot de passe. Écrivez un nom d’hôte international sous sa forme xn--.
 field-events-unknown-value = Sélectionnez au moins un événement, ou choisissez-les tous.
+
+## The bookings that an edit affects
+
+affected-title = Cette modification touche des réservations
+affected-why = Rien n’est encore enregistré. Si vous enregistrez, ces réservations restent et leurs titulaires reçoivent un e-mail. Qui ne peut pas utiliser la sienne pourra la déplacer ou l’annuler hors délai.
+affected-save = Enregistrer et prévenir
+affected-renamed = Change de nom ou de type
+affected-more = … et peut-être d’autres
+clear-block = Garder cette période fermée, pour que personne ne la réserve, même depuis la liste d’attente
+clear-blocked = La période reste fermée. Supprimez ses blocages pour la rouvrir.
+clear-preview = Voir les réservations concernées
+clear-nobody = Aucune réservation ne serait annulée.
+kind-place-changed = Place réservée modifiée
+kind-organiser-email-due = E-mail à l’organisateur d’un groupe

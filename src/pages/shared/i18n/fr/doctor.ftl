@@ -39,3 +39,4 @@ finding-no-fault-tolerance = Une panne de plus arrêterait les réservations
 finding-metrics-open = Les métriques sont ouvertes à tous
 finding-old-cluster-alive = Le cluster dont celui-ci a été restauré tourne peut-être encore
 finding-restored-copy = Ceci est une copie restaurée
+finding-webhook-stopped = Un webhook s’est arrêté

@@ -566,7 +566,7 @@ problem-code-rejected-why = Ce code est incorrect ou a déjà été utilisé. At
 problem-insufficient-scope = Accès refusé
 problem-insufficient-scope-why = Ce jeton n’a pas l’autorisation nécessaire.
 problem-sign-in-too-old = Reconnectez-vous pour continuer
-problem-sign-in-too-old-why = Par sécurité, déconnectez-vous, reconnectez-vous, puis réessayez.
+problem-sign-in-too-old-why = Par sécurité, cette modification demande une connexion récente.
 problem-guests-not-allowed = Vous ne pouvez pas réserver pour un invité ici
 problem-guests-not-allowed-why = Demandez à l’accueil de réserver pour votre invité.
 problem-email-unverified = Votre adresse e-mail n’est pas vérifiée
@@ -592,7 +592,7 @@ problem-session-unknown-why = Votre session est terminée.
 problem-refresh-token-reused = Veuillez vous reconnecter
 problem-refresh-token-reused-why = Votre session a été fermée pour des raisons de sécurité.
 problem-form-refused = Ce formulaire a expiré
-problem-form-refused-why = Votre session a changé depuis son ouverture, ou il a été envoyé depuis un autre site. Revenez en arrière, rechargez la page et réessayez.
+problem-form-refused-why = Votre session a changé depuis son ouverture, ou il a été envoyé depuis un autre site.
 problem-forbidden = Accès refusé
 problem-forbidden-why = Vous n’avez pas l’autorisation nécessaire.
 problem-not-found = Page introuvable
@@ -802,3 +802,38 @@ series-total = Jusqu’à { $count ->
     }, { $time } au total.
 series-left = Vous pouvez encore réserver au plus { $time } ce mois-là, dépassement compris.
 series-recount = Actualiser le total
+
+## Terms, and changes that others make
+
+extend = Prolonger
+terms-cancel = Vous pouvez annuler ou modifier une réservation jusqu’à { $time } avant son début.
+terms-binding = Vous ne pourrez ni annuler ni déplacer cette réservation : le délai d’annulation prend fin { $time } avant le début.
+terms-check-in = Signalez votre arrivée au plus tard { $time } après le début, sinon la réservation est libérée.
+deadline-ahead = Vous pouvez l’annuler ou la modifier jusqu’au { $time }.
+deadline-passed = Le délai d’annulation a pris fin le { $time }. Adressez-vous à l’accueil.
+unavailable-out-of-service = Hors service
+unavailable-closed = Fermé à ce moment
+unavailable-why = Cela a changé après la réservation : aucun délai d’annulation ne s’applique. Déplacez-la ou annulez-la.
+done-promoted = Vous étiez sur la liste d’attente, { $desk } est donc réservé pour vous : { $when }
+done-held = Vous étiez sur la liste d’attente, { $desk } est donc retenu pour vous : { $when }
+hold-over = Cette offre a pris fin. Cherchez une place libre ou réinscrivez-vous sur la liste d’attente.
+groups-for-others = Réservé pour d’autres
+seat-moved = déplacée, ne fait plus partie du groupe
+
+## Links and forms that no longer work as they are
+
+input-kept-as = Votre saisie est conservée. Votre session est maintenant celle de { $name } ; vous pouvez la renvoyer.
+input-kept-sign-in = Votre saisie est conservée. Connectez-vous dans un nouvel onglet, revenez ici et renvoyez-la.
+input-send = Renvoyer
+verify-link-sent = Vérifiez votre adresse e-mail pour réserver. Nous avons envoyé un lien à { $email }.
+verify-link-needed = Votre adresse e-mail { $email } n’est pas encore vérifiée.
+email-verified-already = Votre adresse e-mail est déjà vérifiée. Pour la changer, demandez un nouveau lien dans votre profil.
+email-verify-sign-in = Si vous l’avez déjà utilisé, il n’y a rien d’autre à faire. Sinon, connectez-vous et demandez un nouveau lien.
+invitation-dead = Cette invitation a été utilisée, a expiré ou a été retirée. Si vous avez un compte, connectez-vous. Sinon, demandez-en une nouvelle.
+invitation-has-account = L’adresse invitée a déjà un compte : l’invitation n’est pas nécessaire pour se connecter.
+invitation-role-not-given = Une invitation ne donne son rôle qu’à un nouveau compte. Pour un compte existant, demandez à un administrateur de changer le rôle.
+invitation-new-account = Cette invitation concerne un nouveau compte
+invitation-signed-in = Votre session est celle de { $name }.
+invitation-sign-out = Se déconnecter et accepter
+only-admin = Vous êtes le seul administrateur. Sans vous, personne ne pourra gérer les espaces ni les membres tant que l’exploitant du serveur n’en aura pas nommé un autre.
+only-admin-add = Nommez d’abord un autre administrateur

@@ -73,3 +73,4 @@ kind-identity-linked = Lié à un fournisseur d’identité
 kind-identities-unlinked = Dissocié des fournisseurs d’identité
 kind-email-changed = Adresse e-mail modifiée
 kind-password-removed = Mot de passe supprimé
+sso-other-account = Le fournisseur vous a identifié avec une autre adresse que celle de votre compte. Déconnectez-vous pour l’utiliser, ou changez votre adresse dans le profil pour les lier.

@@ -39,3 +39,4 @@ finding-no-fault-tolerance = Ещё один отказ остановит бр�
 finding-metrics-open = Метрики открыты всем
 finding-old-cluster-alive = Кластер, из которого восстановлен этот, возможно, ещё работает
 finding-restored-copy = Это восстановленная копия
+finding-webhook-stopped = Вебхук остановился

@@ -1,0 +1,61 @@
+//! Shows staff whose bookings an edit affects, before it is saved.
+
+use axum::{body::Body, http::Response};
+use maud::{Markup, html};
+use mesto_service::bookings::{booking_list::Listed, review::Affected};
+
+use super::{
+    bookings::occupant_name,
+    layout::{Section, page},
+};
+use crate::{
+    bookings::unavailable_id,
+    shared::{
+        context::PageContext,
+        form::{EDIT_CONFIRMED, Form},
+    },
+};
+
+/// The page that asks first, and then sends the form again.
+pub(crate) fn warning(ctx: &PageContext, form: &Form, affected: &Affected) -> Response<Body> {
+    let locale = &ctx.locale;
+    let main = html! {
+        section.narrow #affected {
+            h1 { (locale.t("affected-title")) }
+            p { (locale.t("affected-why")) }
+            (list(&lines(ctx, affected)))
+            form.actions method="post" action=(form.path()) data-send {
+                input type="hidden" name="form" value=(ctx.csrf_token());
+                @for (name, value) in form.pairs() { input type="hidden" name=(name) value=(value); }
+                input type="hidden" name=(EDIT_CONFIRMED) value="yes";
+                button.main { (locale.t("affected-save")) }
+                a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
+            }
+        }
+    };
+    page(ctx, Section::Spaces, locale.t("affected-title"), &main).show(ctx)
+}
+
+pub(super) fn lines(ctx: &PageContext, affected: &Affected) -> Vec<String> {
+    let lines = affected.bookings.iter().map(|(listed, why)| {
+        let why = why.map_or("affected-renamed", unavailable_id);
+        format!("{} · {}", line(ctx, listed), ctx.locale.t(why))
+    });
+    let more = affected.has_more.then(|| ctx.locale.t("affected-more"));
+    lines.chain(more).collect()
+}
+
+/// Who has which desk when.
+pub(super) fn line(ctx: &PageContext, listed: &Listed) -> String {
+    let details = &listed.shown.details;
+    let when = ctx.interval(details.booking.interval, &details.time_zone);
+    format!(
+        "{} · {} · {when}",
+        occupant_name(ctx, listed),
+        details.desk_label
+    )
+}
+
+pub(super) fn list(lines: &[String]) -> Markup {
+    html! { ul.user-text { @for line in lines { li { (line) } } } }
+}

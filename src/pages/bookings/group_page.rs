@@ -1,0 +1,150 @@
+//! The page of a group for its organiser, and the list of the groups that they have booked for others.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_booking::{Instant, Interval, bookings::booking::BookingStatus, ids::GroupId};
+use mesto_service::{
+    Caller, Failure,
+    bookings::{groups::ShownGroup, my_bookings::BookingWithPlace},
+};
+
+use super::{status_label, terms};
+use crate::{
+    PageError, PageResult,
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        layout::{NavItem, Page, icon, redirect},
+    },
+};
+
+/// The upcoming groups in which their organiser has no seat, and which are therefore not among their bookings.
+pub(crate) async fn for_others(ctx: &PageContext, caller: &Caller) -> Result<Markup, Failure> {
+    let groups = ctx.service().groups_for_others(caller).await?;
+    Ok(html! { @if !groups.is_empty() { section #groups {
+        h2 { (ctx.locale.t("groups-for-others")) }
+        ul.meetings { @for it in &groups { li { div.user-text {
+            a href={ "/groups/" (it.group.id) } { strong { (ctx.interval(it.interval, &it.time_zone)) } }
+            div.fine { (it.desks.join(", ")) " · " (it.space) }
+        } } } }
+    } } })
+}
+
+/// A group that the visitor made.
+pub(crate) async fn group(
+    ctx: PageContext,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let id = group_id(&id)?;
+    let service = ctx.service();
+    let read = read(|consistency| service.group(&caller, consistency, id)).await?;
+    let ShownGroup {
+        group, bookings, ..
+    } = read.indexed.value;
+    let placed = service.with_places(bookings).await?;
+    let people = service.named_in_group(&caller, &group)?;
+    let whose = |placed: &BookingWithPlace| {
+        let user = placed.shown.details.booking.user;
+        if user == caller.user {
+            return ctx.locale.t("seat-own");
+        }
+        let named = people.get(&user).map(|email| email.as_str().to_owned());
+        named.unwrap_or_else(|| ctx.locale.t("seat-others"))
+    };
+    let now = Instant::from_ms(service.now_ms());
+    let locale = &ctx.locale;
+    let note = query
+        .as_deref()
+        .and_then(|query| query.strip_prefix("done="));
+    let time = service.group_interval(&group)?;
+    let has_left = |placed: &BookingWithPlace| {
+        time.is_some_and(|it| !it.overlaps(placed.shown.details.booking.interval))
+    };
+    let seats = Vec::from_iter(placed.iter().filter(|it| !has_left(it)));
+    let open = seats.iter().filter(|it| is_open(it, now));
+    let cancellable = open
+        .clone()
+        .filter(|it| !terms::is_past_deadline(&ctx, it))
+        .count();
+    let open = open.count();
+    // The URL may be revisited later, so show the note only if it is still true.
+    let note = note.filter(|what| *what == "cancelled" || (*what == "booked" && open > 0));
+    let main = html! {
+        @if let Some(note) = note {
+            div.banner.done role="status" { (icon("check")) strong { (locale.t(&format!("done-group-{note}"))) }
+                @if note == "cancelled" { (super::promoted_after(&ctx, &caller, &placed)) } }
+        }
+        @if let Some(first) = placed.first() {
+            @let details = &first.shown.details;
+            p.eyebrow { (first.space.details.name) }
+            h1 { (ctx.interval(time.unwrap_or(details.booking.interval), &details.time_zone)) }
+            p.lead { (locale.t_with("group-size", &[("count", seats.len().into())])) }
+        }
+        ol.bookings { @for placed in &placed { (seat_row(&ctx, placed, now, &whose(placed), time)) } }
+        div.actions {
+            @if cancellable > 0 {
+                form method="post" action={ "/groups/" (group.id) "/cancel" } data-send {
+                    (ctx.hidden_fields())
+                    button.danger { (locale.t_with("group-cancel", &[("count", cancellable.into())])) }
+                }
+            }
+            a.button href="/bookings" { (locale.t("all-bookings")) }
+        }
+    };
+    let page = Page::new(locale.t("group"), NavItem::Bookings, main);
+    Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
+}
+
+/// Whether a booking is upcoming.
+pub(crate) fn is_open(placed: &BookingWithPlace, now: Instant) -> bool {
+    let starts = placed.shown.details.booking.interval.starts();
+    placed.shown.status == BookingStatus::Active && starts > now
+}
+
+fn seat_row(
+    ctx: &PageContext,
+    placed: &BookingWithPlace,
+    now: Instant,
+    whose: &str,
+    group_time: Option<Interval>,
+) -> Markup {
+    let locale = &ctx.locale;
+    let booking = &placed.shown.details.booking;
+    let is_own = ctx.caller().is_some_and(|it| it.user == booking.user);
+    html! {
+        li.booking.gone[placed.shown.status == BookingStatus::Cancelled] {
+            div.booking-what {
+                h2 { (placed.desk.label) }
+                p { (placed.hall.name) " · " (whose)
+                    @if !is_open(placed, now) { " · " (status_label(ctx, placed, now)) } }
+                @if let Some(time) = group_time.filter(|it| *it != booking.interval) {
+                    p { (ctx.interval(booking.interval, &placed.shown.details.time_zone))
+                        @if !time.overlaps(booking.interval) { " · " (locale.t("seat-moved")) } }
+                }
+            }
+            @if is_own { div.booking-do { a.button.small href={ "/bookings/" (booking.id) } { (locale.t("see-that-booking")) } } }
+        }
+    }
+}
+
+/// Cancels the group's bookings that can still be cancelled.
+pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    let caller = ctx.member()?.caller;
+    let (id, keyed) = (group_id(&id)?, form.write());
+    let service = ctx.service();
+    let call = || service.cancel_group(&caller, &keyed, id);
+    match write(call).await.0 {
+        Ok(_) => Ok(redirect(
+            &format!("/groups/{id}?done=cancelled"),
+            Vec::new(),
+        )),
+        Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
+    }
+}
+
+fn group_id(text: &str) -> Result<GroupId, Failure> {
+    text.parse().map_err(|_| Failure::NotFound("group"))
+}

@@ -1,0 +1,67 @@
+//! The terms of a booking: shown before the button that books, and on its own page afterwards.
+
+use maud::{Markup, html};
+use mesto_booking::{
+    Instant,
+    ids::{DeskId, SpaceId},
+};
+use mesto_service::bookings::my_bookings::BookingWithPlace;
+
+use crate::shared::{context::PageContext, dates};
+
+/// The terms at these desks, or anywhere in the space. `starts` is the start of the first booking, if the form knows it.
+pub(crate) fn before_booking(
+    ctx: &PageContext,
+    space: SpaceId,
+    desks: &[DeskId],
+    starts: Option<Instant>,
+) -> Markup {
+    let (locale, terms) = (&ctx.locale, ctx.service().terms(space, desks));
+    let say = |id, ms| locale.t_with(id, &[("time", locale.length(ms).into())]);
+    let has_deadline = terms.cancel_notice_ms > 0 && !is_staff(ctx, space);
+    html! {
+        @if has_deadline && starts.is_some_and(|it| is_binding(ctx, space, desks, it)) {
+            p.alert.terms { (say("terms-binding", terms.cancel_notice_ms)) }
+        } @else if has_deadline {
+            p.fine.terms { (say("terms-cancel", terms.cancel_notice_ms)) }
+        }
+        @if let Some(ms) = terms.check_in_within_ms { p.fine.terms { (say("terms-check-in", ms)) } }
+    }
+}
+
+/// Whether a booking that is made now would be past its cancellation deadline at once.
+pub(crate) fn is_binding(
+    ctx: &PageContext,
+    space: SpaceId,
+    desks: &[DeskId],
+    starts: Instant,
+) -> bool {
+    let notice_ms = ctx.service().terms(space, desks).cancel_notice_ms;
+    !desks.is_empty() && !is_staff(ctx, space) && starts.ms_since(now(ctx)) < notice_ms
+}
+
+/// Whether the deadline keeps the visitor from cancelling an upcoming booking, or from moving it.
+pub(super) fn is_past_deadline(ctx: &PageContext, placed: &BookingWithPlace) -> bool {
+    !is_staff(ctx, placed.space.id) && placed.cancel_deadline.is_some_and(|it| it < now(ctx))
+}
+
+/// Says until when an upcoming booking can be cancelled, if a deadline binds the visitor.
+pub(super) fn deadline(ctx: &PageContext, placed: &BookingWithPlace) -> Markup {
+    let (locale, zone) = (&ctx.locale, &placed.shown.details.time_zone);
+    let binds = !placed.is_declinable && !is_staff(ctx, placed.space.id);
+    html! {
+        @if let Some(at) = placed.cancel_deadline.filter(|_| binds) {
+            @let time = format!("{}, {}", locale.short_date(dates::local_date(at, zone)), locale.time(at, zone));
+            @let id = if at < now(ctx) { "deadline-passed" } else { "deadline-ahead" };
+            p.fine.terms { (locale.t_with(id, &[("time", time.into())])) }
+        }
+    }
+}
+
+fn is_staff(ctx: &PageContext, space: SpaceId) -> bool {
+    ctx.caller().is_some_and(|it| it.manages(space))
+}
+
+fn now(ctx: &PageContext) -> Instant {
+    Instant::from_ms(ctx.service().now_ms())
+}
