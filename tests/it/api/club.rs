@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::memberships::{berlin, book, id};
 use crate::api::{
-    fixture::{Fixture, OPERATOR, Response, get, patch, post},
+    fixture::{Fixture, OPERATOR, Response, get, patch, post, put},
     imports,
 };
 
@@ -43,7 +43,12 @@ pub(crate) fn local(date: &str, hour: i64) -> String {
 
 impl Club {
     pub(crate) async fn new(members: &[&str]) -> Self {
+        Self::in_format(mesto_booking::format::NEWEST, members).await
+    }
+
+    pub(crate) async fn in_format(format: u32, members: &[&str]) -> Self {
         let app = Fixture::new();
+        app.replica.set_format(format);
         let (desk, room) = berlin(&app).await;
         for name in members {
             app.register(&email(name)).await;
@@ -83,6 +88,73 @@ impl Club {
         self.app
             .succeeds(get(&format!("/api/v1/admin/{path}")).token(OPERATOR))
             .await
+    }
+
+    /// Saves the space's document after an edit.
+    pub(crate) async fn edit_space(&self, edit: impl FnOnce(&mut Value)) -> Value {
+        let mut space = self.read("spaces/berlin/export").await;
+        edit(&mut space);
+        let call = put("/api/v1/admin/spaces/berlin").token(OPERATOR);
+        self.app.succeeds(call.json(&space)).await
+    }
+
+    /// Adds desks to the hall, and returns their ids.
+    pub(crate) async fn add_desks(&self, count: usize) -> Vec<String> {
+        let new = (0..count).map(|it| json!({"label": format!("N-{it}"), "x": 10 + it, "y": 10}));
+        let space = self
+            .edit_space(|it| {
+                it["halls"][0]["desks"]
+                    .as_array_mut()
+                    .expect("desks")
+                    .extend(new)
+            })
+            .await;
+        let desks = space["halls"][0]["desks"].as_array().expect("desks").iter();
+        let new = desks.filter(|it| it["label"].as_str().is_some_and(|it| it.starts_with("N-")));
+        new.map(|it| id(it).to_owned()).collect()
+    }
+
+    /// Changes a field of the desk through its hall, as the floor plan editor does.
+    pub(crate) async fn edit_desk(&self, field: &str, value: Value) {
+        let mut hall = self.read("spaces/berlin/halls/Loft").await;
+        let mut desks = hall["desks"].as_array().expect("desks").iter();
+        let old = desks.find(|it| it["id"] == self.desk).expect("the desk");
+        let mut desk = Value::from_iter(
+            ["id", "label", "x", "y", "zone", "kind", "active"].map(|it| (it, old[it].clone())),
+        );
+        desk[field] = value;
+        let zones = hall["zones"].take();
+        let floor = json!({"name": "Loft", "plan": hall["plan"], "zones": zones, "desks": [desk]});
+        let call = put("/api/v1/admin/spaces/berlin/halls/Loft").token(OPERATOR);
+        self.app.succeeds(call.json(&floor)).await;
+    }
+
+    pub(crate) async fn open_daily(&self, from: &str, to: &str) {
+        let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
+        let hours = Value::from_iter(days.map(|day| (day, json!([[from, to]]))));
+        self.change("spaces/berlin", json!({"opening_hours": hours}))
+            .await;
+    }
+
+    /// Joins the waitlist for a desk from 9:00 to 12:00. Returns the entry's id.
+    pub(crate) async fn wait(&self, name: &str, desk: &str, date: &str, is_hold: bool) -> String {
+        let body = json!({"desk": desk, "starts_at": local(date, 9), "ends_at": local(date, 12), "hold": is_hold});
+        id(&succeeded(
+            self.call(name, post("/api/v1/waitlist").json(&body)).await,
+        ))
+        .to_owned()
+    }
+
+    pub(crate) async fn booking(&self, name: &str, id: &str) -> Value {
+        succeeded(
+            self.call(name, get(&format!("/api/v1/bookings/{id}")))
+                .await,
+        )
+    }
+
+    pub(crate) async fn active(&self, name: &str) -> Vec<Value> {
+        let page = succeeded(self.call(name, get("/api/v1/bookings?status=active")).await);
+        page["items"].as_array().expect("items").clone()
     }
 
     pub(crate) async fn set(&self, name: &str, body: Value) -> Value {

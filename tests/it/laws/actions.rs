@@ -4,7 +4,7 @@ use futures_util::future::LocalBoxFuture;
 
 use super::{
     Checked, administration, bookings, changes, devices, emails, files, front_desk, managers,
-    meetings, memberships, offers, rights, totals, world::World,
+    meetings, memberships, offers, page_offers, rights, totals, webhooks, world::World,
 };
 
 type Action = for<'a> fn(&'a mut World) -> LocalBoxFuture<'a, Checked>;
@@ -41,6 +41,10 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     6 front_desk::seat_and_undo,
     3 front_desk::change_address,
     8 emails::read_mail,
+    8 webhooks::follow,
+    4 page_offers::take_offer,
+    4 page_offers::press_cancel,
+    2 administration::rename_desk,
     2 files::export_and_import,
     3 totals::recount,
     7 rights::make_credential,
@@ -72,6 +76,7 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
 /// Every scenario ends with these.
 pub(super) const LAST_ACTIONS: &[(u64, Action)] = actions![
     1 emails::read_mail,
+    1 webhooks::follow,
     1 totals::recount,
     1 rights::try_credentials,
 ];

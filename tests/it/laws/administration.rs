@@ -1,6 +1,6 @@
 //! Administrators' changes to the spaces while members book.
 
-use mesto_booking::{Interval, instant::MINUTE_MS};
+use mesto_booking::{Interval, instant::MINUTE_MS, spaces::layout::Desk, webhooks::Kinds};
 use serde_json::{Value, json};
 
 use super::{
@@ -46,6 +46,8 @@ pub(super) async fn set_up(world: &mut World) -> Checked {
     }
     let plan = json!({"name": "Flex", "zones": ["Flex", "Rooms"], "hours_per_month": 8});
     arrange(world, "operator", "POST /admin/plans", &plan).await?;
+    let webhook = json!({"url": "http://127.0.0.1/in", "events": Kinds::NAMES});
+    arrange(world, "operator", "POST /admin/webhooks", &webhook).await?;
     set_up_allowances(world).await?;
     arrange(
         world,
@@ -243,6 +245,29 @@ pub(super) async fn change_desk(world: &mut World) -> Checked {
             .await
             .map(drop);
     }
+    let (field, value) = *world.rng.pick(&[
+        ("zone", "Flex"),
+        ("zone", "Lounge"),
+        ("kind", "desk"),
+        ("kind", "room"),
+    ]);
+    edit_floor(world, &desk, field, value).await
+}
+
+pub(super) async fn rename_desk(world: &mut World) -> Checked {
+    let mut desks = world.desks().into_iter();
+    let desk = desks
+        .find(|it| it.label.as_str().starts_with("F-"))
+        .expect("it is never removed");
+    let label = if desk.label.as_str() == "F-3" {
+        "F-4"
+    } else {
+        "F-3"
+    };
+    edit_floor(world, &desk, "label", label).await
+}
+
+async fn edit_floor(world: &mut World, desk: &Desk, field: &str, value: &str) -> Checked {
     let path = "/admin/spaces/spree/halls/Main";
     let shown = world.get("operator", path).await?.body;
     let mut hall = features::main_space(&world.features, false)["halls"][0].take();
@@ -253,12 +278,6 @@ pub(super) async fn change_desk(world: &mut World) -> Checked {
             .find(|it| it["name"] == zone["name"]);
         zone["id"] = stored.expect("a zone of the hall")["id"].clone();
     }
-    let (field, value) = *world.rng.pick(&[
-        ("zone", "Flex"),
-        ("zone", "Lounge"),
-        ("kind", "desk"),
-        ("kind", "room"),
-    ]);
     let is_picked = |it: &&Value| it["label"] == desk.label.as_str();
     let Some(old) = items(&shown["desks"]).iter().find(is_picked) else {
         return Ok(());

@@ -61,12 +61,24 @@ pub(super) async fn cancel_group_or_series(world: &mut World) -> Checked {
         (Some(group), _) => format!("groups/{group}"),
         (_, series) => format!("series/{}", series.expect("it was picked for that")),
     };
+    let group_time = world.app.look(|store| {
+        let (group, _) = mesto_booking::query::group(store, booking.group?)?;
+        mesto_booking::query::group_interval(store, &group)
+    });
+    // The upcoming bookings that have moved out of their group's time, and the others.
+    let upcoming = |world: &World| -> (Vec<_>, Vec<_>) {
+        let mut all = world.bookings();
+        all.retain(|it| (it.group, it.series) == (booking.group, booking.series));
+        all.retain(|it| it.is_active() && it.interval.starts() > world.now());
+        all.into_iter()
+            .partition(|it| group_time.is_some_and(|time| !time.overlaps(it.interval)))
+    };
+    let (moved, _) = upcoming(world);
     let response = world
         .call("ada", format!("POST /bookings/{path}/cancel"), json!({}))
         .await?;
-    let mut left = world.bookings();
-    left.retain(|it| (it.group, it.series) == (booking.group, booking.series));
-    left.retain(|it| it.is_active() && it.interval.starts() > world.now());
+    let (stayed, left) = upcoming(world);
+    Law::GivingBack.require(stayed == moved, "a moved seat ends with its group", moved)?;
     let holds = left.is_empty() || !response.status.is_success() || !world.user("ada").is_admin();
     Law::GivingBack.require(holds, "a booking outlives its group or series", left)
 }

@@ -80,6 +80,7 @@ fn is_past_deadline(world: &World, who: Name, booking: &Booking) -> bool {
     let left_ms = booking.interval.starts().ms_since(world.now());
     world.has(Feature::CancelDeadline)
         && !world.manages(who, booking)
+        && booking.unavailable.0.is_none()
         && left_ms < CANCEL_NOTICE_MINUTES * MINUTE_MS
 }
 

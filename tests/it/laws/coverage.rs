@@ -19,10 +19,11 @@ use super::features::{self, Feature};
 
 /// The beginnings of the names of commands that no law is about. The simulator sends them all. Any other command must be reached.
 const UNRELATED: &[&str] = &[
-    // The cluster's keys and settings, and deliveries that failed.
+    // The cluster's keys, settings and upgrades, and deliveries that failed.
     "Rotate",
     "PutAcmeRecord",
     "ChangeConfig",
+    "IndexHistory",
     "Webhook",
     "Mail SettleEmails",
     "Mail RetryEmail",
@@ -76,6 +77,11 @@ const CASES: &[&str] = &[
     "display Extend",
     "door admits",
     "door refuses",
+    "email of a desk out of service",
+    "email of a closed time",
+    "page books",
+    "page cancels",
+    "page undoes",
 ];
 
 #[derive(Clone, Default)]

@@ -6,7 +6,7 @@ use mesto_booking::{
     Instant, accounts::account::UserStatus, bookings::booking::Booking,
     meetings::attendee::Attendee, query,
 };
-use mesto_service::mail::Email;
+use mesto_service::{mail::Email, spaces::schedule::Schedule};
 
 use super::{
     Checked, Law,
@@ -27,6 +27,7 @@ fn property<'a>(email: &'a Email, name: &str) -> Option<&'a str> {
 
 /// Runs the mailer, which is off between these steps, so that emails are also written late.
 pub(super) async fn read_mail(world: &mut World) -> Checked {
+    world.app.service.review_bookings().await;
     let transport = Arc::new(MockTransport::default());
     let leader = Leader::begin(&world.app, Arc::clone(&transport) as _);
     tokio::time::sleep(Duration::from_secs(5)).await;
@@ -123,10 +124,31 @@ fn describes(world: &World, email: &Email, booking: &Booking) -> bool {
         .app
         .look(|store| query::desk(store, booking.desk))
         .expect("a desk");
+    let space = world
+        .app
+        .look(|store| query::space_at_desk(store, &desk))
+        .expect("a space");
+    let is_open = Schedule::of(&space)
+        .expect("a time zone")
+        .is_open_throughout(booking.interval);
+    let notes = [
+        ("a desk out of service", "is out of service", !desk.active),
+        ("a closed time", "space is closed", desk.active && !is_open),
+    ];
+    let is_warned = notes.iter().all(|(case, text, holds)| {
+        if *holds && email.text.contains(text) {
+            world.coverage.note("email of", case);
+        }
+        email.text.contains(text) == *holds
+    });
+    // An edit leaves a booking alone that has ended, and one that has begun may be told or not.
+    let is_past = booking.interval.ends() <= world.now();
     !is_removal
+        && (is_warned || booking.interval.starts() <= world.now())
         && (booking.hold.is_some()
             || booking.is_pending() == (property(email, "STATUS") == Some("TENTATIVE")))
         && has_time("DTSTART", booking.interval.starts())
         && has_time("DTEND", booking.interval.ends())
-        && email.subject.contains(&format!(": {}, ", desk.label))
+        && (is_past && desk.label.as_str().starts_with("F-")
+            || email.subject.contains(&format!(": {}, ", desk.label)))
 }

@@ -21,11 +21,14 @@ mod managers;
 mod meetings;
 mod memberships;
 mod offers;
+mod page_offers;
+mod passwords;
 mod private_text;
 mod rights;
 mod terms;
 mod totals;
 mod uses;
+mod webhooks;
 mod world;
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
@@ -51,6 +54,7 @@ enum Law {
     Files,
     Totals,
     Rights,
+    Webhooks,
     /// No call ends in a server error.
     NoServerError,
 }

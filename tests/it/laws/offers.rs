@@ -15,12 +15,7 @@ use super::{
 use crate::api::fixture::Response;
 
 /// The rules that availability leaves to the dry run, as the API's documentation says.
-const NOT_IN_AVAILABILITY: [&str; 4] = [
-    "minimum_notice",
-    "days_ahead",
-    "shortest_booking",
-    "hours_per_week",
-];
+const NOT_IN_AVAILABILITY: [&str; 2] = ["shortest_booking", "hours_per_week"];
 
 async fn dry_run(
     world: &World,

@@ -55,6 +55,8 @@ pub(super) struct World {
     /// The calls that changed something, or tried to.
     pub(super) log: Vec<String>,
     pub(super) inbox: Inbox,
+    /// The bookings as an integrator knows them, by id.
+    pub(super) mirror: BTreeMap<String, Value>,
     pub(super) credentials: Vec<Credential>,
     pub(super) invitations: Vec<Invitation>,
     pub(super) history: History,
@@ -129,6 +131,7 @@ impl World {
             rng: Rng::new(0, "step"),
             log: Vec::new(),
             inbox: Inbox::default(),
+            mirror: BTreeMap::new(),
             credentials: Vec::new(),
             invitations: Vec::new(),
             history: History::default(),

@@ -1,0 +1,83 @@
+//! Law 9: an integrator who reads a booking only when a webhook names it knows the bookings that the API shows.
+
+use std::{sync::Arc, time::Duration};
+
+use futures_util::{FutureExt, future::BoxFuture};
+use mesto_service::webhooks::{DeliveryError, Post, WebhookClient, dispatcher::Dispatcher};
+use parking_lot::Mutex;
+use serde_json::Value;
+
+use super::{
+    Checked, Law,
+    world::{World, items, text},
+};
+
+#[derive(Debug, Default)]
+struct Receiver(Mutex<Vec<Value>>);
+
+impl WebhookClient for Receiver {
+    fn deliver<'a>(&'a self, post: &'a Post) -> BoxFuture<'a, Result<(), DeliveryError>> {
+        self.0
+            .lock()
+            .push(serde_json::from_str(&post.body).expect("JSON"));
+        async { Ok(()) }.boxed()
+    }
+}
+
+/// Whether a message gives a reason to read a booking again.
+fn concerns(message: &Value, booking: &Value, is_known: bool) -> bool {
+    let data = &message["data"];
+    match text(&message["type"]) {
+        "imported" => !is_known,
+        // The times are shown in the space's time zone.
+        "space_changed" => data["space"] == booking["space"],
+        "desk_changed" => data["desk"] == booking["desk"],
+        "erased" | "renamed" | "email_changed" => data["user"] == booking["user"],
+        _ => data["booking"] == booking["id"],
+    }
+}
+
+pub(super) async fn follow(world: &mut World) -> Checked {
+    let (receiver, (stop, stopped)) = (
+        Arc::new(Receiver::default()),
+        tokio::sync::watch::channel(false),
+    );
+    let dispatcher = Dispatcher {
+        service: Arc::clone(&world.app.service),
+        client: Arc::clone(&receiver) as _,
+    };
+    let task = tokio::spawn(dispatcher.run(stopped));
+    tokio::time::sleep(Duration::from_secs(10)).await;
+    stop.send_replace(true);
+    task.await.expect("the dispatcher ends");
+    let messages = std::mem::take(&mut *receiver.0.lock());
+    world
+        .log
+        .push(format!("{} webhooks are delivered", messages.len()));
+    let all = world
+        .get("operator", "/admin/bookings?limit=200")
+        .await?
+        .body;
+    for mut shown in items(&all["items"]).iter().cloned() {
+        // A booking becomes past by time alone.
+        shown["status"] = (shown["status"] == "cancelled").into();
+        let id = text(&shown["id"]).to_owned();
+        let known = world.mirror.insert(id, shown.clone());
+        if messages
+            .iter()
+            .any(|it| concerns(it, &shown, known.is_some()))
+        {
+            continue;
+        }
+        let known = known.unwrap_or_default();
+        let mut fields = shown.as_object().into_iter().flatten();
+        if let Some((name, _)) = fields.find(|(name, value)| known[name] != **value) {
+            Law::Webhooks.require(
+                false,
+                format!("no webhook tells of a change of {name}"),
+                (known, &shown),
+            )?;
+        }
+    }
+    Ok(())
+}
