@@ -6,6 +6,7 @@ mod charges;
 pub(crate) mod config;
 mod groups;
 mod guests;
+mod history;
 mod images;
 mod keys;
 mod ledger;
@@ -134,6 +135,9 @@ pub(crate) fn audit(world: &World) {
         statistics::check(&stored_state.counts, stored_state.bookings.values())?;
         stored_state.meetings.check(&stored_state, *now_ms)?;
         stored_state.check_timers(*now_ms)?;
+        let now = Instant::from_ms(*now_ms);
+        history::check(&store, &stored_state.bookings, now)?;
+        history::check_marks(&store, &stored_state.bookings, now)?;
         let days = query::settings(&store).anonymize_after_days.0;
         retention::check_pass(&stored_state.bookings, &stored_state.timers, days, *now_ms)?;
         for booking in stored_state.bookings.values() {

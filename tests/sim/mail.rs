@@ -12,7 +12,11 @@ use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use mesto_booking::{
     Instant, Store,
-    accounts::{account::Role, identity::Identity},
+    accounts::{
+        account::Role,
+        identity::Identity,
+        security::{SecurityEvent, Told},
+    },
     ids::EmailId,
     ledger::{Event, EventKind},
     mail::{self, OutageCause, Trouble},
@@ -184,9 +188,13 @@ pub(crate) fn check(
                     ) | EventKind::StaffEmailDue { .. }
                         | EventKind::AttendeeArrived { .. }
                         | EventKind::VisitorArrived { .. }
+                        | EventKind::OrganiserEmailDue { .. }
                 )
         };
-        if !event.is_some_and(|event| calls_for_email(event.kind)) {
+        let is_about_security = |event: &Event| {
+            SecurityEvent::of(event).is_some_and(|(it, _)| it.effects().told == Told::Member)
+        };
+        if !event.is_some_and(|event| is_about_security(&event) || calls_for_email(event.kind)) {
             let what = format!("{name} went {taken} times, and no record speaks of it");
             return Err(Wrong::Never(what));
         }

@@ -100,6 +100,7 @@ impl Client {
             plan: None,
             signed_in_as: None,
             team: Default::default(),
+            invite: Default::default(),
         };
         let cookie = json!({
             "next": "/", "provider": id, "provider_version": assertion.provider_version, "redirect_uri": "",
