@@ -1,5 +1,6 @@
 //! Webhooks: delivery over HTTP across changes of leader, and SSRF protection.
 
+mod every_change;
 mod http_client;
 
 use std::{
@@ -519,7 +520,7 @@ async fn webhooks_are_made_changed_and_removed_by_administrators() {
         (json!({"url": "ftp://example.com"}), "/url"),
         (json!({"url": "https:///in"}), "/url"),
         (
-            json!({"url": "https://example.com", "events": ["registered"]}),
+            json!({"url": "https://example.com", "events": ["session_opened"]}),
             "/events",
         ),
         (

@@ -310,7 +310,8 @@ async fn closing_a_day_reports_its_bookings() {
     // Closing earlier keeps the bookings that end after the new closing time.
     let form = page.form(NEVSKY).fill("open", "yes");
     let early = form.fill("opening_hours/tue", "08:00–19:00");
-    let saved = root.submit(&early).await;
+    let warning = root.submit(&early).await;
+    let saved = root.submit(&warning.form(NEVSKY)).await;
     let page = root.follow(&saved).await;
     assert!(page.text.contains(">1 booking falls"), "{}", page.text);
     let list = root.open(&page.links("/admin/bookings?space=")[0]).await;
@@ -319,7 +320,8 @@ async fn closing_a_day_reports_its_bookings() {
     // Closed all day, there is nothing left of it.
     let form = page.form(NEVSKY).fill("open", "yes");
     let closed = form.fill("closures", &format!("{TOMORROW} Repairs"));
-    let saved = root.submit(&closed).await;
+    let warning = root.submit(&closed).await;
+    let saved = root.submit(&warning.form(NEVSKY)).await;
     let page = root.follow(&saved).await;
     assert!(page.text.contains("2 bookings fall"), "{}", page.text);
     let clear = page.links(&format!("{NEVSKY}/clear?date=")).remove(0);

@@ -5,6 +5,7 @@ mod admin_edge_cases;
 mod bookings;
 mod branding;
 pub(crate) mod browser;
+mod dead_ends;
 mod email_links;
 mod guests;
 mod intervals;

@@ -11,6 +11,21 @@ use super::data::wait_for_reads;
 use super::{Release, json, releases};
 use crate::cluster::processes::{Cluster, OPERATOR};
 
+/// Events that the releases recorded and did not deliver. A webhook without `events` gets the types that later versions add.
+const ADDED_TYPES: [&str; 11] = [
+    "archived",
+    "restored",
+    "deleted",
+    "title_changed",
+    "details_changed",
+    "check_in_undone",
+    "visitor_expected",
+    "visitor_removed",
+    "device_saved",
+    "device_paired",
+    "device_deleted",
+];
+
 #[tokio::test]
 async fn webhook_bodies_keep_their_fields() {
     for release in releases() {
@@ -22,7 +37,11 @@ async fn assert_bodies(release: Release) {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let url = format!("http://{}/", listener.local_addr().expect("an address"));
     let (sender, mut bodies) = mpsc::unbounded_channel();
-    let receive = async move |Json(body): Json<Value>| drop(sender.send(body));
+    let receive = async move |Json(body): Json<Value>| {
+        if !ADDED_TYPES.iter().any(|it| body["type"] == *it) {
+            drop(sender.send(body));
+        }
+    };
     let receiver = Router::new().route("/", post(receive));
     tokio::spawn(axum::serve(listener, receiver).into_future());
 

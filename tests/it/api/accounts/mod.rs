@@ -8,5 +8,6 @@ mod email_links;
 pub(crate) mod erasure;
 mod former_admins;
 mod one_time_secrets;
+mod security;
 mod settings;
 mod unproven;

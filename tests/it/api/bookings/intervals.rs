@@ -80,7 +80,7 @@ async fn long_slots_follow_the_wall_clock() {
         assert_eq!(slots(&app, date).await, expected, "{date}");
         let morning = slots(&app, &format!("{date}&to=08:00")).await;
         assert_eq!(morning, expected[..1], "{date}");
-        assert!(slots(&app, &format!("{date}&to=07:00")).await.is_empty());
+        assert_eq!(slots(&app, &format!("{date}&to=07:00")).await, morning);
     }
 }
 

@@ -3,10 +3,12 @@
 mod by_address;
 pub(crate) mod changes;
 mod check_in;
+mod closing;
 mod dry_run;
 mod feeds;
 mod groups;
 pub(crate) mod guests;
+mod history;
 pub(crate) mod intervals;
 mod odd_zones;
 pub(crate) mod rooms;

@@ -201,7 +201,10 @@ async fn a_seat_names_its_organiser_and_a_suspended_member_learns_of_a_cancellat
     let group = app
         .succeeds(post("/api/v1/bookings/group").token(&anna).json(&body))
         .await;
-    let email = sent(&app, 1).await.remove(0);
+    let mut emails = sent(&app, 2).await.into_iter();
+    let email = emails
+        .find(|it| it.to == "boris@example.com")
+        .expect("the seat's email");
     assert!(
         email.text.contains("Booked by: Anna Lee\n"),
         "{}",
@@ -211,6 +214,7 @@ async fn a_seat_names_its_organiser_and_a_suspended_member_learns_of_a_cancellat
     let suspend = patch("/api/v1/admin/users/boris@example.com").token(OPERATOR);
     app.succeeds(suspend.json(&json!({"status": "disabled"})))
         .await;
+    assert!(sent(&app, 1).await[0].subject.contains("suspended"));
     let id = group["id"].as_str().expect("an id");
     app.succeeds(post(&format!("/api/v1/bookings/groups/{id}/cancel")).token(&anna))
         .await;

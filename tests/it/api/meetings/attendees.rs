@@ -301,8 +301,8 @@ async fn undo_keeps_to_the_limit_on_emails_and_to_the_capacity() {
         let cancel = anna.open(&page).await.form(&format!("{page}/cancel"));
         let cancelled = anna.submit(&cancel).await;
         emails.extend(club.emails().await);
-        club.set_capacity(capacity).await;
         let undo = anna.follow(&cancelled).await.form(&format!("{page}/undo"));
+        club.set_capacity(capacity).await;
         anna.submit(&undo).await;
         let shown = succeeded(club.call("anna", get(&path(&booking, ""))).await);
         assert_eq!(shown["status"] == "active", capacity == 20);

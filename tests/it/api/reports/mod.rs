@@ -2,3 +2,4 @@
 
 mod analytics;
 mod audit;
+mod past_months;

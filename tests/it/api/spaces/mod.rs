@@ -2,6 +2,7 @@
 
 mod availability_cache;
 mod blocks;
+mod edits;
 pub(crate) mod hours;
 mod limits;
 mod privacy;

@@ -160,7 +160,7 @@ async fn an_archived_space_keeps_its_history_and_statistics() {
     let desks = app.desks().await;
     let anna = app.member("anna@example.com").await;
     let booking = app.book(&anna, &desks[0], "10:00", "12:00").await.body;
-    app.clock.advance_ms(48 * 3_600_000);
+    app.clock.advance_ms(31 * 24 * 3_600_000);
     let anna = app.access("anna@example.com").await;
     let reads = || async {
         let mut statistics = operate(

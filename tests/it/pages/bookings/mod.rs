@@ -1,5 +1,8 @@
 //! Tests of the pages of bookings.
 
+mod affected;
+mod history;
 mod offers;
 mod series_days;
+mod terms;
 mod undo;

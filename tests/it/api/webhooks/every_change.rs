@@ -1,0 +1,112 @@
+//! Webhooks that can be relied on: every change is an event, a correction is tried at once, and a stop is a finding.
+
+use axum::http::StatusCode;
+use serde_json::{Value, json};
+
+use super::{HOOKS, Leader, Receiver, Taken, make, settled, text};
+use crate::api::{
+    club::{Club, local, succeeded},
+    fixture::{OPERATOR, delete, patch, post},
+};
+
+fn findings(club: &Club) -> Vec<String> {
+    let diagnosis = club.app.service.diagnosis(&mesto_service::Admin::Operator);
+    let stopped = diagnosis
+        .findings
+        .into_iter()
+        .filter(|it| it.kind == "webhook_stopped");
+    stopped.map(|it| it.detail).collect()
+}
+
+#[tokio::test]
+async fn removals_titles_and_moves_to_another_space_are_events() {
+    let (club, receiver) = (Club::new(&["anna"]).await, Receiver::start().await);
+    club.app.create_space().await;
+    let booking = club.book("anna", &club.room, "03-03", (9, 10)).await;
+    make(&club.app, json!({"url": receiver.url})).await;
+    let leader = Leader::begin(&club.app);
+    club.app
+        .succeeds(delete(&format!("/api/v1/admin/desks/{}", club.desk)).token(OPERATOR))
+        .await;
+    let change = |body: Value| patch(&format!("/api/v1/bookings/{booking}")).json(&body);
+    succeeded(club.call("anna", change(json!({"title": "Secret"}))).await);
+    let elsewhere = json!({"desk": club.app.desks().await[0], "starts_at": local("03-03", 9)});
+    succeeded(club.call("anna", change(elsewhere)).await);
+    receiver.has_taken(7).await;
+    leader.end().await;
+    let kinds = [
+        "desk_changed",
+        "archived",
+        "desk_changed",
+        "deleted",
+        "title_changed",
+        "cancelled",
+        "booked",
+    ];
+    assert_eq!(receiver.kinds(), kinds);
+    let bodies = Vec::from_iter(receiver.taken.lock().iter().map(Taken::json));
+    assert_eq!(bodies[3]["data"]["desk"], club.desk);
+    assert!(
+        bodies[5..].iter().all(|it| it["data"]["moved"] == true),
+        "{bodies:?}"
+    );
+    assert!(!format!("{bodies:?}").contains("Secret"));
+}
+
+#[tokio::test]
+async fn an_event_about_an_account_names_its_user() {
+    let (club, receiver) = (Club::new(&["anna"]).await, Receiver::start().await);
+    make(
+        &club.app,
+        json!({"url": receiver.url, "events": ["plan_set", "barred"]}),
+    )
+    .await;
+    let leader = Leader::begin(&club.app);
+    club.plan("anna", &[]).await;
+    let anna = club.set("anna", json!({"status": "disabled"})).await;
+    receiver.has_taken(2).await;
+    leader.end().await;
+    assert!(
+        receiver
+            .taken
+            .lock()
+            .iter()
+            .all(|it| it.json()["data"]["user"] == anna["id"])
+    );
+}
+
+#[tokio::test]
+async fn a_ping_or_a_new_url_ends_the_wait_and_a_disabled_webhook_is_a_finding() {
+    let (club, receiver) = (Club::new(&[]).await, Receiver::start().await);
+    let id = text(&make(&club.app, json!({"url": receiver.url})).await, "id");
+    let leader = Leader::begin(&club.app);
+    let ping = || post(&format!("{HOOKS}/{id}/ping")).token(OPERATOR);
+    let new_url = patch(&format!("{HOOKS}/{id}"))
+        .token(OPERATOR)
+        .json(&json!({"url": format!("{}&b", receiver.url)}));
+    // The clock stands still, so no wait ends by itself.
+    for (correction, delivered) in [(ping(), 2), (new_url, 3)] {
+        receiver
+            .responses
+            .lock()
+            .push_back(StatusCode::SERVICE_UNAVAILABLE);
+        club.app.succeeds(ping()).await;
+        settled(&club.app, &id, "a failure", |it| it["failing"].is_object()).await;
+        club.app.succeeds(correction).await;
+        settled(&club.app, &id, "a delivery", |it| {
+            it["delivered"] == delivered
+        })
+        .await;
+    }
+    assert!(findings(&club).is_empty());
+    receiver.responses.lock().push_back(StatusCode::GONE);
+    club.app.succeeds(ping()).await;
+    settled(&club.app, &id, "its end", |it| it["state"] == "disabled").await;
+    leader.end().await;
+    assert_eq!(
+        findings(&club),
+        [format!(
+            "the webhook {id} is disabled: its receiver responded with 410"
+        )]
+    );
+}
