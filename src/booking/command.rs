@@ -455,6 +455,8 @@ pub enum Command {
         cancel_bookings: bool,
         /// The message for the users who lose a booking, in place of the block's reason.
         notice: Added<9, Notice>,
+        /// Set if bookings that have started stay under the block, and are no reason to refuse.
+        spares_started: Added<9, ()>,
     },
     /// Makes the desks of a block bookable again. Operator and admins.
     DeleteBlock { space: SpaceId, block: BlockId },

@@ -167,13 +167,15 @@ gates! {
     indexes_history = 9;
     /// Whether [former layouts](crate::spaces::former) are kept for the statistics.
     keeps_former_layouts = 9;
-    /// Whether a booking that the waitlist makes too late for the cancellation deadline can be declined.
+    /// Whether a booking that the waitlist makes too late for the cancellation deadline can be declined, and that right, like a seat's,
+    /// ends soon after the start.
     lets_late_promotions_be_declined = 9;
     /// Whether a seat that has moved to another time stays when its group is cancelled, and an organiser without a seat is emailed.
     follows_groups = 9;
     /// Whether the bookings that a block cancels get a notice.
     explains_blocks = 9;
-    /// Whether erased details are an event, and a ping or a new URL ends a webhook's wait.
+    /// Whether erased details are an event, a ping or a new URL ends a webhook's wait, a new filter reaches no old event,
+    /// and a replay from an index drops the single ones that wait.
     reports_every_change = 9;
 }
 

@@ -29,6 +29,7 @@ impl Entry<'_> {
         draft: BlockDraft,
         cancel_bookings: bool,
         notice: Option<Notice>,
+        spares_started: bool,
     ) -> Result<Outcome, Refusal> {
         self.require_staff_of(space)?;
         keys::SPACE
@@ -39,7 +40,7 @@ impl Entry<'_> {
         let starts = draft.interval.starts().max(self.now());
         let interval =
             Interval::new(starts, draft.interval.ends()).map_err(|_| Refusal::InThePast)?;
-        let in_the_way = self.in_the_way(space, &draft, interval);
+        let in_the_way = self.in_the_way(space, &draft, interval, spares_started);
         let may_go = |found: &InTheWay| cancel_bookings && found.interval.starts() > self.now();
         if in_the_way.len() > MAX_IN_THE_WAY || !in_the_way.iter().all(may_go) {
             let more = in_the_way.len() > MAX_IN_THE_WAY;
@@ -81,12 +82,20 @@ impl Entry<'_> {
     }
 
     /// The bookings that a block would overlap, in order of start: at most one more than can be named.
-    fn in_the_way(&self, space: SpaceId, draft: &BlockDraft, interval: Interval) -> Vec<InTheWay> {
+    fn in_the_way(
+        &self,
+        space: SpaceId,
+        draft: &BlockDraft,
+        interval: Interval,
+        spares_started: bool,
+    ) -> Vec<InTheWay> {
         let mut found: Vec<InTheWay> = Vec::new();
         for day in interval.days() {
             for desk in &draft.desks {
                 let sheet = keys::desk_sheet::get(self.store, space, day, *desk);
-                let overlapping = sheet.overlapping(interval);
+                let overlapping = sheet
+                    .overlapping(interval)
+                    .filter(|it| !spares_started || it.interval.starts() > self.now());
                 found.extend(overlapping.map(|taken| InTheWay {
                     interval: taken.interval,
                     desk: *desk,

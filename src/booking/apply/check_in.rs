@@ -27,6 +27,7 @@ use crate::{
     ledger::EventKind,
     meetings::question::{Answer, check_answers},
     reply::{Kind, Outcome, Refusal},
+    spaces::layout::Rules,
 };
 
 /// On how many UTC days, from today on, a booking can begin into which one can check in now.
@@ -196,24 +197,34 @@ impl Entry<'_> {
         }
     }
 
-    /// Releases a booking whose user has not checked in.
-    pub(super) fn release_no_show(&mut self, timer: Timer) {
-        let booking = keys::BOOKING.get(self.store, BookingId::from_number(timer.id));
-        let mut booking = booking.expect("a timer names a booking that exists");
+    /// The present rules of a booking's desk.
+    pub(super) fn rules_of(&self, booking: &Booking) -> Rules {
         let desk = keys::DESK
             .get(self.store, booking.desk)
             .expect("a booked desk is never deleted");
         let space = keys::SPACE
             .get(self.store, booking.space)
             .expect("a booked space is never deleted");
-        let rules = keys::zone_rules::limits_of_desk(self.store, &space, &desk);
+        keys::zone_rules::limits_of_desk(self.store, &space, &desk)
+    }
+
+    /// Releases a booking whose user has not checked in. One that is unavailable is cancelled instead, so it is never charged.
+    pub(super) fn release_no_show(&mut self, timer: Timer) {
+        let booking = keys::BOOKING.get(self.store, BookingId::from_number(timer.id));
+        let mut booking = booking.expect("a timer names a booking that exists");
+        let rules = self.rules_of(&booking);
         if rules.check_in.is_none() {
+            return;
+        }
+        if booking.unavailable.0.is_some() {
+            self.cancel(booking);
             return;
         }
         if self.was_down_at(timer.due) {
             // The user may be there, but could not check in during the outage.
             booking.check_in = None;
-            return self.commit(&mut booking);
+            self.commit(&mut booking);
+            return self.record_details_changed(&booking);
         }
         if rules.charge_no_shows.0.is_some() {
             self.charge_no_show(&booking);

@@ -437,7 +437,14 @@ impl<'a> Entry<'a> {
                 block,
                 cancel_bookings,
                 notice,
-            } => self.create_block(space, block, cancel_bookings, notice.0),
+                spares_started,
+            } => self.create_block(
+                space,
+                block,
+                cancel_bookings,
+                notice.0,
+                spares_started.0.is_some(),
+            ),
             Command::DeleteBlock { space, block } => self.delete_block(space, block),
             Command::ChangeUser {
                 user,

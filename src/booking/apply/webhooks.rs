@@ -46,6 +46,11 @@ impl Entry<'_> {
                     hook.set_owner(self.actor);
                 }
                 hook.url = url.unwrap_or(hook.url);
+                if kinds.is_some_and(|it| it != hook.kinds)
+                    && format::reports_every_change(self.stamp.format)
+                {
+                    self.skip_unwanted(&mut hook);
+                }
                 hook.kinds = kinds.unwrap_or(hook.kinds);
                 if let Some(enabled) = enabled {
                     switch(&mut hook, enabled);
@@ -87,6 +92,9 @@ impl Entry<'_> {
                 let mut hook = self.existing_webhook(webhook)?;
                 let index = index.min(self.stamp.index);
                 hook.cursor = MessageId::assigned(index, 0).number();
+                if format::reports_every_change(self.stamp.format) {
+                    hook.again.clear();
+                }
                 hook.failing = hook.failing.filter(|_| hook.state == State::Disabled);
                 self.changed_webhook(hook, WebhookAction::Replayed)
             }
@@ -172,6 +180,19 @@ impl Entry<'_> {
         hook.again.push(message);
         self.end_wait_of(&mut hook);
         self.changed_webhook(hook, WebhookAction::Replayed)
+    }
+
+    /// Moves the cursor to the next event that a webhook wants. An idle one's cursor lags, so a wider filter would deliver old events.
+    fn skip_unwanted(&self, hook: &mut Webhook) {
+        const MAX_RECORDS: usize = 8_192;
+        let from = MessageId::from_number(hook.cursor).origin();
+        for record in keys::ledger::from(self.store, from, MAX_RECORDS) {
+            if hook.wants(&record.event) || record.event.index == self.stamp.index {
+                break;
+            }
+            hook.cursor =
+                MessageId::assigned(record.event.index, record.event.ordinal).number() + 1;
+        }
     }
 
     /// Makes the next attempt due now, without using one up. Returns whether the webhook was waiting.

@@ -121,6 +121,13 @@ impl Booking {
         self.approval.0.is_some_and(Approval::is_pending)
     }
 
+    /// Keeps an awaited check-in open until the end, for a booking whose user may find the place closed at its start.
+    pub(crate) fn extend_check_in(&mut self) {
+        if let Some(window) = self.check_in.filter(|_| self.checked_in_at.is_none()) {
+            self.check_in = Interval::new(window.starts(), self.interval.ends()).ok();
+        }
+    }
+
     /// Whether it has its desk at this moment.
     #[must_use]
     pub fn is_running(&self, now: Instant) -> bool {

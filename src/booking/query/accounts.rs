@@ -201,5 +201,6 @@ pub fn invite_by_token(store: &dyn Store, hash: TokenHash) -> Option<Invite> {
 /// The log index from which an account's failed sign-ins are counted.
 #[must_use]
 pub fn lockout_ended(store: &dyn Store, user: UserId) -> u64 {
-    keys::LOCKOUT_ENDED.get(store, user).unwrap_or(0)
+    let created = || crate::ids::index_of(user.number());
+    keys::LOCKOUT_ENDED.get(store, user).unwrap_or_else(created)
 }

@@ -212,6 +212,25 @@ pub fn check_extension(
     booking: &Booking,
     placement: &Placement,
 ) -> Result<(), Refusal> {
+    let question = check_rules_of_extension(view, booking, placement)?;
+    let mut uses = dry_run::uses(view, &question, &[*placement])?.into_iter();
+    if uses.any(|it| it.cover != Cover::Included || matches!(it.after.source, Source::Pass(_))) {
+        return Err(Refusal::Forbidden);
+    }
+    Ok(())
+}
+
+/// Whether the rules let a booking's user extend it, whatever that costs.
+#[must_use]
+pub fn may_extend(view: View<'_>, booking: &Booking, placement: &Placement) -> bool {
+    check_rules_of_extension(view, booking, placement).is_ok()
+}
+
+fn check_rules_of_extension(
+    view: View<'_>,
+    booking: &Booking,
+    placement: &Placement,
+) -> Result<Question, Refusal> {
     let question = Question {
         actor: if booking.is_anonymous() {
             Actor::System
@@ -228,11 +247,7 @@ pub fn check_extension(
             return Err(refusal);
         }
     }
-    let mut uses = dry_run::uses(view, &question, &[*placement])?.into_iter();
-    if uses.any(|it| it.cover != Cover::Included || matches!(it.after.source, Source::Pass(_))) {
-        return Err(Refusal::Forbidden);
-    }
-    Ok(())
+    Ok(question)
 }
 
 /// The reasons that a person has to come in at a door now.

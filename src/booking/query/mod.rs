@@ -49,7 +49,7 @@ pub(crate) use meetings::invited;
 pub use meetings::{
     EntryRights, MAX_ATTENDED, attended_by, attendee, attendees, booking_of_request,
     check_extension, check_request, device, device_by_token, devices, entry, is_invited,
-    is_kept_for_teams, is_open_to_requests, visitor, visitors_of, visitors_within,
+    is_kept_for_teams, is_open_to_requests, may_extend, visitor, visitors_of, visitors_within,
 };
 pub use memberships::{
     booked_in_month_ms, desks_of_owner, had_membership, has_charges, invitations_of_team,

@@ -1,9 +1,8 @@
 //! A bulk cancel that keeps the time closed.
 //!
 //! It is a series of blocks that cancel the bookings in their way. Each is one log entry, so a freed desk is never open to the waitlist.
-//! A block that is refused is split: around the bookings that have started, or in half if it has too many in its way.
-
-use std::collections::{BTreeMap, BTreeSet};
+//! A block that is refused for having too many in its way is split in half. A booking that has started stays under its block, so
+//! its desk stays closed if it ends early.
 
 use mesto_booking::{
     Command, Instant, Interval, Refusal, Store,
@@ -13,7 +12,9 @@ use mesto_booking::{
     instant::DAY_MS,
     query,
     reply::Invalid,
-    spaces::block::{BlockDraft, InTheWay, MAX_BLOCKED_DESK_DAYS, MAX_DESKS_PER_BLOCK},
+    spaces::block::{
+        BlockDraft, InTheWay, MAX_BLOCKED_DESK_DAYS, MAX_BLOCKS_PER_DESK, MAX_DESKS_PER_BLOCK,
+    },
 };
 
 use super::booking_list::NewBulkCancel;
@@ -34,7 +35,7 @@ impl Service {
         space: SpaceId,
         wanted: &NewBulkCancel,
     ) -> Result<Indexed<u32>, Failure> {
-        let found = self.read_local(|view| first_parts(view.store, space, wanted))?;
+        let found = self.read_local(|view| first_parts(view.store, view.now, space, wanted))?;
         let (mut parts, index) = (found.value?, found.index);
         let (actor, mut done) = (staff.actor(), None::<Indexed<u32>>);
         let whole_key = write.dedup(self, actor);
@@ -45,13 +46,12 @@ impl Service {
                 block: BlockDraft {
                     desks: part.desks.iter().copied().collect(),
                     interval: part.interval,
-                    reason: wanted
-                        .notice
-                        .as_ref()
-                        .and_then(|it| it.as_str().parse().ok()),
+                    // The notice is for those who lose a booking, and a reason is shown to every member.
+                    reason: None,
                 },
                 cancel_bookings: true,
                 notice: Added(wanted.notice.clone()),
+                spares_started: Added(Some(())),
             };
             let name = mesto_booking::codec::encode(&(&part.desks, part.interval));
             let key = if is_first {
@@ -70,8 +70,8 @@ impl Service {
                     );
                 }
                 Err(failure) => match failure.refusal() {
-                    Some(Refusal::BookingsInTheWay { bookings, more }) => {
-                        parts.extend(part.split(bookings, *more, Instant::from_ms(self.now_ms())));
+                    Some(Refusal::BookingsInTheWay { bookings, .. }) => {
+                        parts.extend(part.split(bookings));
                     }
                     Some(Refusal::InThePast) if !is_first => {}
                     _ if done.is_some() => return Err(failure.after()),
@@ -87,6 +87,7 @@ impl Service {
 /// The selected desks, in parts that a block can hold.
 fn first_parts(
     store: &dyn Store,
+    now: Instant,
     space: SpaceId,
     wanted: &NewBulkCancel,
 ) -> Result<Vec<Part>, Failure> {
@@ -121,6 +122,19 @@ fn first_parts(
             && wanted.zone.is_none_or(|zone| desk.zone == Some(zone))
             && (wanted.desks.is_empty() || wanted.desks.contains(&desk.id))
     });
+    // A desk without room for another block would stop the work halfway. One with this block is from an earlier attempt.
+    let is_full = |desk| {
+        let mut blocks = query::desk_blocked(store, desk);
+        blocks.retain(|it| it.interval.ends() > now);
+        blocks.len() >= MAX_BLOCKS_PER_DESK
+            && blocks
+                .iter()
+                .all(|it| it.interval.ends() != interval.ends())
+    };
+    if selected.clone().any(is_full) {
+        let max = u32::try_from(MAX_BLOCKS_PER_DESK).expect("it is small");
+        return Err(Failure::refused(Refusal::Full { max }, 0));
+    }
     let desks = Vec::from_iter(selected.map(|desk| desk.id));
     let most = MAX_BLOCKED_DESK_DAYS / (interval.length_ms().div_ceil(DAY_MS) + 1);
     let most = usize::try_from(most).map_or(MAX_DESKS_PER_BLOCK, |it| it.min(MAX_DESKS_PER_BLOCK));
@@ -132,41 +146,24 @@ fn first_parts(
 
 impl Part {
     /// Smaller parts, for a block that was refused because of these bookings.
-    fn split(&self, in_the_way: &[InTheWay], has_more: bool, now: Instant) -> Vec<Self> {
-        let (starts, ends) = (self.interval.starts(), self.interval.ends());
-        let part = |desks: Vec<DeskId>, from, to| {
-            let interval = Interval::new(from, to).ok().filter(|_| !desks.is_empty())?;
-            Some(Self { desks, interval })
+    fn split(&self, in_the_way: &[InTheWay]) -> Vec<Self> {
+        let part = |desks: &[DeskId], interval| Self {
+            desks: desks.to_vec(),
+            interval,
         };
-        // Only a booking that has started refuses a block with few, whatever this node's clock says.
-        let first = in_the_way.first().filter(|_| !has_more);
-        let now = first.map_or(now, |it| now.max(it.interval.starts()));
-        let started = in_the_way.iter().filter(|it| it.interval.starts() <= now);
-        let started: BTreeMap<DeskId, Instant> =
-            started.map(|it| (it.desk, it.interval.ends())).collect();
-        let parts = if !started.is_empty() {
-            let free_from = |desk: &DeskId| started.get(desk).copied().unwrap_or(starts);
-            let times: BTreeSet<Instant> = self.desks.iter().map(free_from).collect();
-            Vec::from_iter(times.into_iter().map(|from| {
-                let desks = self
-                    .desks
-                    .iter()
-                    .copied()
-                    .filter(|it| free_from(it) == from);
-                part(desks.collect(), from, ends)
-            }))
-        } else if let [desk] = self.desks[..] {
-            let middle = in_the_way
-                .get(in_the_way.len() / 2)
-                .map_or(ends, |it| it.interval.starts());
-            vec![
-                part(vec![desk], starts, middle),
-                part(vec![desk], middle, ends),
-            ]
-        } else {
+        if self.desks.len() > 1 {
             let halves = self.desks.chunks(self.desks.len().div_ceil(2));
-            Vec::from_iter(halves.map(|desks| part(desks.to_vec(), starts, ends)))
-        };
-        parts.into_iter().flatten().collect()
+            return halves.map(|desks| part(desks, self.interval)).collect();
+        }
+        let middle = in_the_way[in_the_way.len() / 2].interval.starts();
+        let halves = [
+            Interval::new(self.interval.starts(), middle),
+            Interval::new(middle, self.interval.ends()),
+        ];
+        halves
+            .into_iter()
+            .flatten()
+            .map(|interval| part(&self.desks, interval))
+            .collect()
     }
 }

@@ -220,7 +220,7 @@ pub(crate) fn event_of(
     let space = space.map(|space| space.details.name.to_string());
     let hall = query::hall(view.store, booking.hall).map(|hall| hall.name.to_string());
     let (label, space) = (label.unwrap_or_default(), space.unwrap_or_default());
-    let status = if booking.is_pending() {
+    let status = if booking.is_pending() || booking.is_active() && booking.unavailable.0.is_some() {
         Status::Tentative
     } else if booking.is_active() {
         Status::Confirmed

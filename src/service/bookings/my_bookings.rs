@@ -229,7 +229,7 @@ impl Places {
         let notice_ms = u64::from(cancel_notice_minutes(view.store, booking)) * MINUTE_MS;
         Some(BookingWithPlace {
             cancel_deadline: (notice_ms > 0).then(|| booking.interval.starts().minus_ms(notice_ms)),
-            running: Running::of(view, booking),
+            running: Running::offered(view, booking),
             is_declinable: may_decline(view.judged(), Actor::Member(booking.user), booking),
             desk,
             space,

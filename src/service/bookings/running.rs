@@ -10,7 +10,7 @@ use mesto_booking::{
 
 use super::{
     booking::{Move, own},
-    placement::space_at,
+    placement::{for_move, place_on, space_at},
     shown::ShownBooking,
 };
 use crate::{
@@ -44,6 +44,22 @@ impl Running {
                 .slot_at(ends)
                 .map(Interval::ends)
                 .filter(|_| space.details.rules.approval.0.is_none()),
+        })
+    }
+
+    /// As [`Self::of`], without a later end that would be refused.
+    pub(super) fn offered(view: &ReadView<'_>, booking: &Booking) -> Option<Self> {
+        let running = Self::of(view, booking)?;
+        let is_allowed = |ends: &Instant| {
+            place_on(view, booking.desk, |_| (booking.interval.starts(), *ends))
+                .and_then(|placement| for_move(view, booking, booking.desk, placement))
+                .is_ok_and(|placement| {
+                    mesto_booking::query::may_extend(view.judged(), booking, &placement)
+                })
+        };
+        Some(Self {
+            later_end: running.later_end.filter(is_allowed),
+            ..running
         })
     }
 }

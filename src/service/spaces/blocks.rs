@@ -47,6 +47,7 @@ impl Service {
             cancel_bookings,
         } = wanted;
         let command = |space: &Space| Command::CreateBlock {
+            spares_started: Default::default(),
             space: space.id,
             block: draft,
             cancel_bookings,

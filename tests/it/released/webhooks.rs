@@ -71,9 +71,13 @@ async fn assert_bodies(release: Release) {
 
     let released = json::lines(&release.read_text("webhook-bodies.jsonl.gz"));
     assert!(released.len() > 30, "{} bodies", released.len());
-    for released in released {
+    for mut released in released {
         let today = timeout(Duration::from_secs(30), bodies.recv()).await;
         let today = today.ok().flatten().expect("another delivery");
+        // Format 8 sent its events about memberships with a `user` of null, against its own documentation.
+        if released["data"]["space"].is_null() && released["data"]["user"].is_null() {
+            released["data"]["user"] = today["data"]["user"].clone();
+        }
         let differences = json::differences("", &released, &today);
         assert!(differences.is_empty(), "{released}: {differences:?}");
     }

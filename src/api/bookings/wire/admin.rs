@@ -71,7 +71,7 @@ pub struct BulkCancelRequest {
     #[schema(min_length = 1, max_length = 280)]
     pub notice: Option<String>,
     /// Whether the desks are blocked for the interval too, so that neither members nor the waitlist book them again. One call then
-    /// cancels all. The notice becomes the reason of the blocks, if it is short enough.
+    /// cancels all.
     #[serde(default)]
     pub block: bool,
 }

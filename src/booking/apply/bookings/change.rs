@@ -175,7 +175,8 @@ impl Entry<'_> {
         }
         // A booking that only shrinks is excused from the rules that would tell whether it can be used.
         if only_shrinks && old.unavailable.0.is_some() {
-            (new.unavailable, new.check_in) = (old.unavailable, old.check_in);
+            new.unavailable = old.unavailable;
+            new.extend_check_in();
             self.begin_review(old.space);
         }
         if admitted.needs_approval && !old.is_pending() {

@@ -83,6 +83,10 @@ impl Entry<'_> {
     pub(in crate::apply) fn commit_version(&mut self, mut booking: Booking) {
         booking.version += 1;
         keys::BOOKING.save(self.store, &booking);
+        self.record_details_changed(&booking);
+    }
+
+    pub(in crate::apply) fn record_details_changed(&mut self, booking: &Booking) {
         if format::reports_every_change(self.stamp.format) {
             self.record(
                 booking.space,

@@ -67,6 +67,15 @@ impl Entry<'_> {
         Ok(Outcome::Done)
     }
 
+    /// Gives a booking that has not started its usual deadline back.
+    fn restore_check_in(&self, booking: &mut Booking) {
+        let is_awaited = booking.check_in.is_some() && booking.checked_in_at.is_none();
+        if is_awaited && booking.interval.starts() > self.now() {
+            let rule = self.rules_of(booking).check_in;
+            booking.check_in = rule.map(|it| it.window(booking.interval));
+        }
+    }
+
     fn mark_place(&mut self, mut booking: Booking, unavailable: Option<Unavailable>) {
         if booking.unavailable.0 == unavailable && !query::is_renamed_since(self.store, &booking) {
             return;
@@ -76,10 +85,12 @@ impl Entry<'_> {
             self.cancel(booking);
             return;
         }
-        booking.unavailable = Added(unavailable);
-        if unavailable.is_some() && booking.checked_in_at.is_none() {
-            booking.check_in = None;
+        if unavailable.is_some() {
+            booking.extend_check_in();
+        } else if booking.unavailable.0.is_some() {
+            self.restore_check_in(&mut booking);
         }
+        booking.unavailable = Added(unavailable);
         self.commit(&mut booking);
         self.record(
             booking.space,

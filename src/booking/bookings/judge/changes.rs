@@ -23,38 +23,54 @@ pub(crate) fn only_shrinks(booking: &Booking, desk: DeskId, interval: Interval) 
     booking.desk == desk && booking.interval.covers(interval)
 }
 
+/// How long after its start a booking can be declined where nobody checks in. Otherwise a desk could be used and then given back.
+const DECLINE_MS: u64 = 30 * MINUTE_MS;
+
 /// Whether the caller can still decline a booking that they did not choose as it is: a seat in somebody else's group, a desk that the
 /// waitlist gave too late to cancel, or one that has become unavailable. Neither the cancellation deadline nor its start binds them until
-/// they check in. Where nobody checks in, the right ends with the first slot, or a desk could be used all day and then given back.
+/// they check in.
 #[must_use]
 pub fn may_decline(View { store, now, format }: View<'_>, actor: Actor, booking: &Booking) -> bool {
     let is_seat = || {
         let group = booking.group.and_then(|id| keys::GROUP.get(store, id));
         booking.accepted.0.is_none() && group.is_some_and(|it| it.organiser != booking.user)
     };
-    let parts = if booking.check_in.is_some() {
-        1
+    let is_current = format::lets_late_promotions_be_declined(format);
+    let length_ms = booking.interval.length_ms();
+    let slot_ms = length_ms / u64::from(booking.slots.max(1));
+    let period_ms = if booking.check_in.is_some() || booking.unavailable.0.is_some() {
+        length_ms
+    } else if is_current {
+        slot_ms.min(DECLINE_MS)
     } else {
-        u64::from(booking.slots.max(1))
+        slot_ms
     };
     format::lets_seats_be_declined(format)
         && actor == Actor::Member(booking.user)
         && booking.is_active()
         && booking.checked_in_at.is_none()
-        && now.ms_since(booking.interval.starts()) < booking.interval.length_ms() / parts
+        && now.ms_since(booking.interval.starts()) < period_ms
         && (booking.unavailable.0.is_some()
             || is_seat()
-            || format::lets_late_promotions_be_declined(format)
-                && was_promoted_late(store, booking))
+            || is_current && was_promoted_late(store, booking))
 }
 
-/// Whether the waitlist made a booking so late that its user had less than the time of a hold to cancel it, and it is unchanged.
+/// Whether the waitlist made a booking so late that its user had less than the time of a hold to cancel it, and it has not moved.
 fn was_promoted_late(store: &dyn Store, booking: &Booking) -> bool {
     let notice_ms = u64::from(cancel_notice_minutes(store, booking)) * MINUTE_MS;
-    booking.version == 1 && booking.interval.starts().ms_since(booking.created_at) < notice_ms + HOLD_MS
-        && query::events_of_entry(store, index_of(booking.id.number())).any(
-            |event| matches!(event.kind, EventKind::Promoted { booking: id, .. } if id == booking.id),
+    let recorded = |kind: &dyn Fn(&EventKind) -> bool| {
+        query::events_of_entry(store, index_of(booking.id.number())).any(|it| kind(&it.kind))
+    };
+    let as_it_is = EventKind::Booked {
+        booking: booking.id,
+        desk: booking.desk,
+        interval: booking.interval,
+    };
+    booking.interval.starts().ms_since(booking.created_at) < notice_ms + HOLD_MS
+        && recorded(
+            &|kind| matches!(kind, EventKind::Promoted { booking: id, .. } if *id == booking.id),
         )
+        && recorded(&|kind| *kind == as_it_is)
 }
 
 impl<'a> Case<'a> {

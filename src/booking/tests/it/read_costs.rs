@@ -226,6 +226,7 @@ fn block(
         reason: Some("Ж".repeat(40).parse().unwrap()),
     };
     let command = Command::CreateBlock {
+        spares_started: Default::default(),
         space,
         block: draft,
         cancel_bookings: true,

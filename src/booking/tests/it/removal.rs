@@ -71,6 +71,7 @@ fn block(world: &mut World, space: SpaceId, desks: &[DeskId], interval: Interval
     world.must(
         Actor::Operator,
         Command::CreateBlock {
+            spares_started: Default::default(),
             space,
             block,
             cancel_bookings: false,

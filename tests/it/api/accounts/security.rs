@@ -180,3 +180,14 @@ async fn an_invitation_with_a_role_is_refused_for_an_address_that_has_an_account
     refused.is_problem(422, "invalid_fields");
     assert_eq!(refused.body["errors"][0]["code"], "has_account");
 }
+
+#[tokio::test]
+async fn failed_sign_ins_from_before_an_account_do_not_lock_it() {
+    let club = Club::new(&[]).await;
+    for _ in 0..10 {
+        club.try_sign_in("anna", PASSWORD, None).await;
+    }
+    assert_eq!(club.try_sign_in("anna", PASSWORD, None).await.status, 429);
+    club.app.register(&email("anna")).await;
+    succeeded(club.try_sign_in("anna", PASSWORD, None).await);
+}

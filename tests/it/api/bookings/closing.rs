@@ -36,15 +36,23 @@ async fn a_closed_day_goes_to_nobody_and_a_running_booking_keeps_its_desk() {
         club.read("spaces/berlin/blocks").await["items"]
             .as_array()
             .map(Vec::len),
-        Some(2)
+        Some(1)
     );
     assert_eq!(club.active("boris").await, [] as [Value; 0]);
     assert_eq!(club.booking("anna", &booking).await["notice"], "No heating");
     assert_eq!(club.booking("carl", &running).await["status"], "active");
+    // The desk of a running booking stays closed when its user leaves.
+    succeeded(
+        club.call("carl", post(&format!("/api/v1/bookings/{running}/end")))
+            .await,
+    );
     for desk in [&club.desk, &club.room] {
         let refused = club.try_book("anna", desk, "03-03", (8, 9)).await;
         refused.is_problem(409, "desk_blocked");
-        assert_eq!(refused.body["reason"], "No heating");
+        assert!(
+            !refused.text.contains("No heating"),
+            "it is for those who lost a booking"
+        );
     }
     club.book("anna", &club.desk, "03-04", (0, 1)).await;
 }
@@ -95,6 +103,7 @@ async fn a_desk_from_the_waitlist_can_be_declined_only_if_it_came_too_late_to_ca
         let mut freeing = closing(date, date);
         freeing["block"] = false.into();
         succeeded(club.admin_post("bookings/cancel", &freeing).await);
+        club.edit_desk("label", json!(date)).await;
         club.go_to(then, 9).await;
         let given = club.active("boris").await.pop().expect("a booking");
         let cancel = post(&crate::api::meetings::path(&given, "/cancel"));
@@ -135,4 +144,39 @@ async fn a_group_is_emailed_to_its_organiser_and_leaves_a_moved_seat_when_it_is_
         ),
         (1, 0)
     );
+}
+
+#[tokio::test]
+async fn a_late_desk_from_the_waitlist_cannot_be_used_all_day_and_then_declined() {
+    let club = Club::new(&["anna", "boris"]).await;
+    club.open_daily("09:00", "12:00").await;
+    club.change("spaces/berlin", json!({"slot_minutes": 180}))
+        .await;
+    let freed = club.book("anna", &club.desk, "03-04", (9, 12)).await;
+    club.wait("boris", &club.desk, "03-04", false).await;
+    club.go_to("03-04", 8).await;
+    club.app.clock.advance_ms(55 * 60_000);
+    club.cancel("anna", &freed).await;
+    let given = club.active("boris").await.pop().expect("a booking");
+    club.go_to("03-04", 10).await;
+    let cancel = post(&crate::api::meetings::path(&given, "/cancel"));
+    club.call("boris", cancel)
+        .await
+        .is_problem(409, "already_started");
+}
+
+#[tokio::test]
+async fn nothing_is_cancelled_if_a_desk_has_no_room_for_another_block() {
+    let club = Club::new(&["anna"]).await;
+    let last = club.add_desks(70).await.remove(69);
+    club.book("anna", &last, "03-03", (9, 12)).await;
+    for hour in 0..32 {
+        let block = json!({"desks": [club.desk], "starts_at": local("03-20", hour), "ends_at": local("03-20", hour + 1)});
+        succeeded(club.admin_post("spaces/berlin/blocks", &block).await);
+    }
+    let refused = club
+        .admin_post("bookings/cancel", &closing("03-03", "03-03"))
+        .await;
+    refused.is_problem(409, "full");
+    assert_eq!(club.active("anna").await.len(), 1);
 }

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::api::{
     club::{Club, email, hours, local, succeeded, with_overage},
-    fixture::{get, post},
+    fixture::{OPERATOR, get, post},
 };
 
 async fn last_text(club: &Club, name: &str) -> String {
@@ -162,4 +162,31 @@ async fn availability_lists_long_slots_for_a_short_time_and_nothing_that_is_too_
         .await;
     assert_eq!(free("date=2026-03-06&from=10:00&to=12:00").await, 1);
     assert_eq!(free("date=2026-03-06&from=21:00&to=22:00").await, 0);
+}
+
+#[tokio::test]
+async fn an_unavailable_booking_without_a_check_in_costs_nothing_and_an_undone_edit_restores_the_deadline()
+ {
+    let club = Club::new(&["anna"]).await;
+    let check_in = json!({"opens_minutes_before": 30, "release_minutes_after": 15});
+    club.rules(json!({"check_in": check_in, "charge_no_shows": true}))
+        .await;
+    club.plan("anna", &[with_overage(hours(0, "desk"))]).await;
+    let booking = club.book("anna", &club.desk, "03-04", (9, 17)).await;
+    let window = club.booking("anna", &booking).await["check_in"].take();
+    for active in [false, true, false] {
+        club.edit_desk("active", json!(active)).await;
+        let shown = club.booking("anna", &booking).await;
+        assert_eq!(shown["check_in"] == window, active, "{shown}");
+        let file = club
+            .app
+            .send(get(&format!("/api/v1/desks/{}/calendar.ics", club.desk)).token(OPERATOR))
+            .await;
+        assert_eq!(file.text.contains("STATUS:TENTATIVE"), !active, "{file:?}");
+    }
+    club.go_to("03-04", 16).await;
+    assert_eq!(club.balances("anna", "03").await, "plan 0/0+8");
+    club.go_to("03-04", 18).await;
+    assert_eq!(club.booking("anna", &booking).await["status"], "cancelled");
+    assert_eq!(club.balances("anna", "03").await, "plan 0/0");
 }

@@ -110,3 +110,33 @@ async fn a_ping_or_a_new_url_ends_the_wait_and_a_disabled_webhook_is_a_finding()
         )]
     );
 }
+
+#[tokio::test]
+async fn a_wider_filter_brings_no_old_event_and_a_skip_drops_waiting_replays() {
+    let (club, receiver) = (Club::new(&["anna"]).await, Receiver::start().await);
+    let hook = make(
+        &club.app,
+        json!({"url": receiver.url, "events": ["cancelled"]}),
+    )
+    .await;
+    let path = format!("webhooks/{}", text(&hook, "id"));
+    let booking = club.book("anna", &club.desk, "03-03", (9, 10)).await;
+    club.change(&path, json!({"events": ["booked", "cancelled"]}))
+        .await;
+    club.cancel("anna", &booking).await;
+    let leader = Leader::begin(&club.app);
+    receiver.has_taken(1).await;
+    leader.end().await;
+    let first = receiver.taken.lock().remove(0).json();
+    assert_eq!(first["type"], "cancelled");
+    let index = first["data"]["index"].as_u64().expect("an index");
+    let message = mesto_booking::ids::MessageId::assigned(index, 0);
+    let replay = post(&format!("/api/v1/admin/{path}/messages/{message}/replay"));
+    club.app.succeeds(replay.token(OPERATOR)).await;
+    assert_ne!(club.read(&path).await["replaying"], json!([]));
+    succeeded(
+        club.admin_post(&format!("{path}/replay"), &json!({"from_index": 1_000}))
+            .await,
+    );
+    assert_eq!(club.read(&path).await["replaying"], json!([]));
+}

@@ -70,6 +70,7 @@ fn waitlist_commands(first: u64) -> Vec<(&'static str, Actor, Command)> {
     let (user, desk) = (UserId::from_number(0x2_0000), DeskId::from_number(0x5_0000));
     let space = SpaceId::from_number(0x3_0000);
     let block = |first: u64, last: u64| Command::CreateBlock {
+        spares_started: Default::default(),
         space,
         block: BlockDraft {
             desks: [desk].into(),

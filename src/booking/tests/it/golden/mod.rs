@@ -287,6 +287,7 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
             "create_block",
             Actor::Operator,
             Command::CreateBlock {
+                spares_started: Default::default(),
                 space,
                 block: block(3),
                 cancel_bookings: false,
@@ -297,6 +298,7 @@ fn late_commands() -> Vec<(&'static str, Actor, Command)> {
             "create_block_and_cancel",
             Actor::Operator,
             Command::CreateBlock {
+                spares_started: Default::default(),
                 space,
                 block: block(4),
                 cancel_bookings: true,

@@ -474,6 +474,7 @@ impl Pair {
             .model
             .block(index, desk, time.interval(), cancel_bookings);
         let command = Command::CreateBlock {
+            spares_started: Default::default(),
             space: query::desk(&self.world.store, desk).unwrap().space,
             block: BlockDraft {
                 desks: [desk].into(),

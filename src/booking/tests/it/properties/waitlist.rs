@@ -87,8 +87,8 @@ struct Model {
     desks: Vec<DeskId>,
     bookings: Vec<Sits>,
     waits: Vec<Waits>,
-    /// The unchanged bookings that the waitlist made just before their start.
-    late: Vec<Sits>,
+    /// The bookings that the waitlist made just before their start, as they were made and as they are.
+    late: Vec<(Sits, Sits)>,
     /// How many were promoted.
     promoted: usize,
 }
@@ -141,11 +141,12 @@ impl Model {
     }
 
     fn cancel(&mut self, booking: Sits) -> bool {
-        let grace_ms = u64::from(self.late.contains(&booking)) * 60 * MINUTE_MS;
+        let grace_ms = u64::from(self.late.contains(&(booking, booking))) * 30 * MINUTE_MS;
         if booking.interval.starts().plus_ms(grace_ms) <= self.now {
             return false;
         }
         self.end(booking);
+        self.late.retain(|(_, it)| *it != booking);
         self.promote(&[booking]);
         true
     }
@@ -153,7 +154,6 @@ impl Model {
     /// Ends a booking, and what waits for its confirmation.
     fn end(&mut self, booking: Sits) {
         self.bookings.retain(|it| *it != booking);
-        self.late.retain(|it| *it != booking);
         let is_for = |wait: &Waits| {
             let same = (wait.user, wait.interval) == (booking.user, booking.interval);
             same && wait.held.is_some() && booking.until.is_some()
@@ -190,6 +190,7 @@ impl Model {
                 desk,
                 ..booking
             });
+            self.follow(booking);
             let used = Interval::new(booking.interval.starts(), starts);
             self.bookings.extend(used.map(|interval| Sits {
                 interval,
@@ -221,9 +222,17 @@ impl Model {
                 until: None,
                 ..booking
             });
+            self.follow(booking);
             self.promote(&[booking]);
         }
         may
+    }
+
+    /// Notes that a booking has become the last one.
+    fn follow(&mut self, old: Sits) {
+        for (_, now) in self.late.iter_mut().filter(|(_, it)| *it == old) {
+            *now = *self.bookings.last().unwrap();
+        }
     }
 
     fn leave(&mut self, wait: Waits) {
@@ -325,7 +334,7 @@ impl Model {
         } else {
             self.waits.remove(at);
             if interval.starts().ms_since(self.now) < HOLD_MS {
-                self.late.extend(self.bookings.last());
+                self.late.extend(self.bookings.last().map(|it| (*it, *it)));
             }
         }
         self.promoted += 1;

@@ -123,6 +123,7 @@ fn texts() -> World {
         commands::put_space(None, details)
     });
     try_texts(&mut world, Reason::MAX_CHARS, |n| Command::CreateBlock {
+        spares_started: Default::default(),
         space,
         block: BlockDraft {
             desks: desks.iter().copied().collect(),

@@ -267,6 +267,7 @@ fn conflicts_fit_the_store(character: &str, with_reason: usize) {
     world.must(
         Actor::Operator,
         Command::CreateBlock {
+            spares_started: Default::default(),
             space,
             block: draft,
             cancel_bookings: false,

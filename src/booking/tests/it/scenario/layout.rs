@@ -82,6 +82,7 @@ impl Story {
             [who, "blocks", desks, interval, ref reason @ ..] => (
                 self.actor(who),
                 Command::CreateBlock {
+                    spares_started: Default::default(),
                     space: self.space(line.options.get("in").unwrap_or(&"nevsky")),
                     block: BlockDraft {
                         desks: desks.split('+').map(|label| self.desk(label)).collect(),
