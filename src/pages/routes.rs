@@ -152,7 +152,12 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .post("/preferences", shared::preferences::choose)
         .get("/offline", shared::offline::show)
         .into_router()
-        .merge(admin::routes::routes())
+        .merge(
+            admin::routes::routes().route_layer(middleware::from_fn_with_state(
+                Arc::clone(app),
+                admin::context::keep_input,
+            )),
+        )
         .fallback(not_found)
         .layer(middleware::from_fn_with_state(
             (Arc::clone(app), secure_cookies),

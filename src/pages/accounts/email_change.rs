@@ -45,6 +45,14 @@ pub(crate) async fn request(ctx: PageContext, form: Form) -> PageResult {
             .parse()?,
             form.write(),
         );
+        let own = ctx.service().verification_of(&caller);
+        if own.is_some_and(|(own, _)| own == email) {
+            return Err(mesto_service::Failure::field(
+                "/email",
+                "own",
+                "this is the account's address",
+            ));
+        }
         write(|| ctx.service().request_email_change(&caller, &keyed, &email))
             .await
             .0?;

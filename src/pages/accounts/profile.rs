@@ -119,7 +119,6 @@ fn name_card(ctx: &PageContext, user: &User, sent: Option<(&Problem, &str)>) -> 
             }
             form.stack method="post" action="/profile/name" data-send {
                 (ctx.hidden_fields())
-                input type="hidden" name="version" value=(user.version);
                 (input.show(ctx, problem))
                 button { (locale.t("save")) }
             }
@@ -240,10 +239,9 @@ pub(crate) async fn rename(ctx: PageContext, form: Form) -> PageResult {
             return page(&ctx, sent, None).await;
         }
     };
-    let version = form.text("version").parse().ok();
     let keyed = form.write();
     let service = ctx.service();
-    let call = || service.change_profile(&caller, &keyed, change.clone(), version);
+    let call = || service.change_profile(&caller, &keyed, change.clone(), None);
     match write(call).await.0 {
         Ok(_) => Ok(redirect("/profile?done=name", Vec::new())),
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),

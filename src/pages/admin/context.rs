@@ -2,8 +2,13 @@
 
 use std::sync::Arc;
 
-use axum::{extract::FromRequestParts, http::request::Parts};
-use mesto_api::App;
+use axum::{
+    extract::{FromRequest, FromRequestParts, Request, State},
+    http::{Method, request::Parts},
+    middleware::Next,
+    response::Response,
+};
+use mesto_api::{App, extract::has_media_type};
 use mesto_booking::{accounts::account::Role, spaces::layout::Space};
 use mesto_service::{Admin, Caller, Failure, Staff};
 
@@ -11,7 +16,8 @@ use crate::{
     PageError,
     shared::{
         calls::{all_spaces, read},
-        context::PageContext,
+        context::{PageContext, Visitor},
+        form::Form,
     },
 };
 
@@ -80,4 +86,23 @@ impl From<AdminContext> for StaffContext {
         let staff = admin.into();
         Self { ctx, caller, staff }
     }
+}
+
+/// Reads the form of a visitor who is signed out, so that its input is kept. The extractors above would redirect before that.
+pub(crate) async fn keep_input(
+    State(app): State<Arc<App>>,
+    request: Request,
+    next: Next,
+) -> Result<Response, PageError> {
+    let is_form = request.method() == Method::POST
+        && has_media_type(request.headers(), "application/x-www-form-urlencoded");
+    let ctx = request.extensions().get::<PageContext>();
+    let Some(ctx) = ctx.filter(|it| is_form && matches!(it.visitor, Visitor::Anonymous)) else {
+        return Ok(next.run(request).await);
+    };
+    let sign_in = PageError::Redirect(ctx.sign_in());
+    Err(Form::from_request(request, &app)
+        .await
+        .err()
+        .unwrap_or(sign_in))
 }

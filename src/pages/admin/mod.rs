@@ -13,7 +13,7 @@ mod branding;
 mod bulk_cancel;
 mod cancel;
 mod cluster;
-mod context;
+pub(crate) mod context;
 mod desk_codes;
 mod editor;
 mod editor_tools;

@@ -251,6 +251,7 @@ function show(element) {
     if (link) {
       for (const name of ["desk", "starts_at", "ends_at"]) form.elements[name].value = link.get(name);
       text("desk-when", element.dataset.when);
+      showTerms(element.dataset.zone ?? "", Date.parse(link.get("starts_at")));
     }
   }
   const button = document.getElementById("desk-link");
@@ -261,6 +262,18 @@ function show(element) {
   ways(element, link);
   document.getElementById("desk-none").hidden = true;
   document.getElementById("desk-some").hidden = false;
+}
+
+/**
+ * Shows the terms of a zone, for a booking that starts at a time.
+ * @param {string} zone
+ * @param {number} startsMs
+ */
+function showTerms(zone, startsMs) {
+  for (const terms of form.querySelectorAll("[data-terms]")) {
+    const isBinding = startsMs - Date.now() < Number(terms.dataset.noticeMs);
+    terms.hidden = terms.dataset.terms !== zone || isBinding !== terms.hasAttribute("data-binding") || !terms.firstChild;
+  }
 }
 
 /** What else there is: waiting for what is taken, having what is free again and again. */

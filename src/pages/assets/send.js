@@ -86,9 +86,9 @@ async function show(response, typed) {
   const page = new DOMParser().parseFromString(await response.text(), "text/html");
   // What a proxy says in a node's place is nothing to go on with.
   if (!page.querySelector("#main")) return say(words["gave-up"], 0);
-  // Whoever has signed in anew since has to send it from a new page, but may want to see what they have typed.
+  // A refused form stays on the screen, unless the response keeps its input.
   const refused = page.querySelector('[data-code="form_refused"] .lead');
-  if (refused) return say(refused.textContent, 0);
+  if (refused && !page.querySelector("#kept-input")) return say(refused.textContent, 0);
   // Without this script the link would lead to an empty form, so it is hidden until now.
   const back = page.querySelector("a[data-back]");
   back?.removeAttribute("hidden");

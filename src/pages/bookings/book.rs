@@ -625,7 +625,7 @@ pub(crate) async fn conflict_page(
                                 @for (name, value) in form.pairs().filter(|(name, _)| ["title", "attendees", "answered"].contains(name) || name.starts_with("answers/")) {
                                     input type="hidden" name=(name) value=(value);
                                 }
-                            button { (icon("check")) span { (locale.t_with("book-instead", &[("desk", label.clone().into())])) } }
+                            button { (icon("check")) span { (locale.t_with(if moving.is_some() { "move-instead" } else { "book-instead" }, &[("desk", label.clone().into())])) } }
                             }
                         }
                     }

@@ -1,9 +1,12 @@
 //! The terms of a booking: shown before the button that books, and on its own page afterwards.
 
+use std::collections::BTreeMap;
+
 use maud::{Markup, html};
 use mesto_booking::{
     Instant,
     ids::{DeskId, SpaceId},
+    spaces::layout::Desk,
 };
 use mesto_service::bookings::my_bookings::BookingWithPlace;
 
@@ -29,6 +32,19 @@ pub(crate) fn before_booking(
     }
 }
 
+/// The terms of each zone of these desks, hidden. The plan's script shows those of the chosen desk and time.
+pub(crate) fn for_plan<'a>(ctx: &PageContext, desks: impl Iterator<Item = &'a Desk>) -> Markup {
+    let zones = BTreeMap::from_iter(desks.map(|it| (it.zone, it)));
+    html! { @for (zone, desk) in zones {
+        @let notice_ms = ctx.service().terms(desk.space, &[desk.id]).cancel_notice_ms;
+        @for (is_binding, starts) in [(true, Some(Instant::EPOCH)), (false, None)] {
+            div hidden data-terms=(zone.map(|it| it.to_string()).unwrap_or_default()) data-notice-ms=(notice_ms) data-binding[is_binding] {
+                (before_booking(ctx, desk.space, &[desk.id], starts))
+            }
+        }
+    } }
+}
+
 /// Whether a booking that is made now would be past its cancellation deadline at once.
 pub(crate) fn is_binding(
     ctx: &PageContext,
@@ -41,7 +57,7 @@ pub(crate) fn is_binding(
 }
 
 /// Whether the deadline keeps the visitor from cancelling an upcoming booking, or from moving it.
-pub(super) fn is_past_deadline(ctx: &PageContext, placed: &BookingWithPlace) -> bool {
+pub(crate) fn is_past_deadline(ctx: &PageContext, placed: &BookingWithPlace) -> bool {
     !is_staff(ctx, placed.space.id) && placed.cancel_deadline.is_some_and(|it| it < now(ctx))
 }
 

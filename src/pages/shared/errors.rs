@@ -172,7 +172,7 @@ fn page(
                         a.button.main href=(links::own(&locale.here).unwrap_or("/")) { (locale.t("again")) }
                     }
                     @if let Some(ctx) = ctx { (next_step(ctx, problem)) }
-                    @if let (Code::FormRefused, Some(ctx)) = (code, ctx) { (back_link(ctx)) }
+                    @if let (Code::FormRefused, Some(ctx)) = (code, ctx.filter(|_| again.is_none_or(|it| !it.token.is_empty()))) { (back_link(ctx)) }
                     a.button href="/" { (locale.t("to-start")) }
                 }
                 p.fine { (locale.t("request-id")) " " code { (request_id) } }
@@ -231,7 +231,7 @@ fn kept_input(ctx: &PageContext, again: &RetryForm) -> Markup {
                 Visitor::Member(member) => p.user-text { (locale.t_with("input-kept-as", &[("name", member.name.clone().into())])) },
                 _ if again.token.is_empty() => {
                     p { (locale.t("input-kept-sign-in")) }
-                    p { a.button.main href="/sign-in" target="_blank" { (locale.t("sign-in")) } }
+                    p { a.button.main href=(ctx.sign_in()) target="_blank" { (locale.t("sign-in")) } }
                 },
                 _ => {},
             }

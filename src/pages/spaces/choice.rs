@@ -6,6 +6,7 @@ use mesto_api::spaces::wire::parse_minute;
 use mesto_booking::{
     Instant, Interval,
     ids::{BookingId, HallId},
+    instant::MINUTE_MS,
     spaces::{
         calendar::{DAY_MINUTES, LocalDate},
         layout::{Desk, DeskKind, Hall},
@@ -165,6 +166,20 @@ impl DayParams {
         Some(end.minute) == self.to && (self.end_day..=self.nights()).contains(&end.day)
     }
 
+    /// The end that is asked for, if the clocks skip it: the first one after the gap.
+    fn skipped_end<'a>(&self, day: &'a Day) -> Option<&'a SlotEnd> {
+        let to = self.to?;
+        let is_gap = |pair: &&[SlotEnd]| {
+            let (before, after) = (pair[0], pair[1]);
+            (before.day, after.day) == (self.nights(), self.nights())
+                && before.minute < to
+                && to < after.minute
+                && after.at.ms_since(before.at)
+                    < u64::from(after.minute - before.minute) * MINUTE_MS
+        };
+        day.ends.windows(2).find(is_gap).map(|pair| &pair[1])
+    }
+
     /// Returns the time of the booking that is being moved, if the parameters request that time. It is used unchanged, because
     /// it may lie in a repeated hour or on an earlier grid.
     fn unchanged(&self, day: &Day) -> Option<TimeRange> {
@@ -231,6 +246,7 @@ impl DayParams {
                 .note("end-day", &date.unwrap_or(day.date).to_string());
             self.end_day = 0;
         }
+        self.to = self.skipped_end(day).map(|it| it.minute).or(self.to);
         if let Some(to) = self.to
             && !day.ends.iter().any(|end| self.names_end(end))
         {
@@ -385,7 +401,8 @@ impl TimeRange {
             return Some(Self { from, to });
         }
         let ends = || day.ends.iter().filter(|end| end.at > from);
-        let asked = ends().find(|end| params.names_end(end));
+        let skipped = params.skipped_end(day);
+        let asked = ends().find(|end| params.names_end(end) || skipped == Some(end));
         let last = || ends().rfind(|end| end.day > 0 && end.day == params.end_day);
         let to = asked.or_else(last);
         let to = to.map_or_else(|| offered_end(day, from), |end| end.at);

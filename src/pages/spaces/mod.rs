@@ -428,6 +428,13 @@ impl<'a> View<'a> {
     /// Returns the link that books a desk, or moves a booking to it, for as much of the chosen time as is contiguously free.
     pub(super) fn book_link(&self, desk: &Desk, cells: &[Cell]) -> Option<String> {
         let part = self.chosen_for(desk)?.free_part(self.day, cells)?;
+        // Past its deadline, an upcoming booking can only be extended.
+        if let Some(moving) = self.moving.filter(|it| it.running.is_none())
+            && crate::bookings::terms::is_past_deadline(self.ctx, moving)
+            && (moving.desk.id != desk.id || !part.covers(moving.shown.details.booking.interval))
+        {
+            return None;
+        }
         let mut pairs = vec![
             ("desk", desk.id.to_string()),
             ("starts_at", links::instant(part.starts())),

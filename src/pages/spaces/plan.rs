@@ -176,6 +176,7 @@ fn card(view: &View<'_>) -> Markup {
                     @if let Some(moving) = view.moving {
                         input type="hidden" name="version" value=(moving.shown.details.booking.version);
                     }
+                    @if view.moving.is_none_or(|it| it.running.is_none()) { (crate::bookings::terms::for_plan(view.ctx, view.desks().map(|(desk, _)| desk))) }
                     button.main { (icon("check")) span { (locale.t(verb)) " " b #desk-when {} } }
                 }
             } @else {

@@ -186,9 +186,7 @@ async fn only_administrators_see_the_admin_pages() {
         let path = action.replace("{hall}", &hall);
         let form = member.open("/profile").await.form("/profile/name");
         let response = stranger.send(sent(post(&path), &form)).await;
-        assert_eq!(response.status, StatusCode::SEE_OTHER, "{path}");
-        // A form's target need not be a page that the user can return to.
-        assert_eq!(response.header("location"), "/sign-in", "{path}");
+        assert_eq!(response.status, StatusCode::FORBIDDEN, "{path}");
         let response = member.send(sent(post(&path), &form)).await;
         assert_eq!(response.status, StatusCode::NOT_FOUND, "{path}");
         // The form of another browser is no form of this one.

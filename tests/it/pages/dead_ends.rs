@@ -191,3 +191,24 @@ async fn confirming_an_offer_too_late_says_that_it_has_ended() {
     let late = browser.submit(&form).await;
     says(&browser.follow(&late).await, "This offer has ended");
 }
+
+#[tokio::test]
+async fn a_form_of_staff_keeps_its_input_too() {
+    let club = Club::new(&["anna"]).await;
+    club.set("anna", json!({"role": "admin"})).await;
+    let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
+    let path = "/admin/spaces/berlin/clear";
+    let form = browser.open(path).await.form(path);
+    succeeded(club.call("anna", delete("/api/v1/sessions")).await);
+    let refused = browser.submit(&form.fill("notice", "No heating")).await;
+    assert_eq!(refused.form(path).value("notice"), "No heating");
+}
+
+#[tokio::test]
+async fn asking_for_ones_own_address_says_so() {
+    let club = Club::new(&["anna"]).await;
+    let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
+    let form = browser.open("/profile").await.form("/profile/email");
+    let refused = browser.submit(&form.fill("email", &email("anna"))).await;
+    says(&refused, "This is already your address.");
+}

@@ -582,9 +582,16 @@ async fn the_csrf_token_differs_in_every_page_and_stays_valid() {
     let named = first.clone().fill("display_name", "Anna");
     let saved = browser.submit(&named).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
-    // Known for one of ours, and too late.
-    let late = browser.submit(&second).await;
-    assert_eq!(late.status, StatusCode::PRECONDITION_FAILED);
+    // The account has changed since, which must not cost the typed name.
+    let late = browser.submit(&second.fill("display_name", "Ann")).await;
+    assert_eq!(late.status, StatusCode::SEE_OTHER);
+    assert!(
+        browser
+            .open("/profile")
+            .await
+            .text
+            .contains(r#"value="Ann""#)
+    );
     let broken = first
         .value("form")
         .replace(&first.value("form")[..4], "AAAA");

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use crate::{
-    api::club::{Club, email, local},
+    api::club::{Club, email, local, succeeded},
     pages::browser::Browser,
 };
 
@@ -87,4 +87,51 @@ async fn a_cancellation_tells_of_the_desk_from_the_waitlist_and_offers_no_undo_t
         page.text
     );
     assert!(page.forms(&format!("/bookings/{own}/undo")).is_empty());
+}
+
+#[tokio::test]
+async fn extending_is_offered_only_where_it_would_work() {
+    let club = Club::new(&["anna", "boris"]).await;
+    let other = club.add_desks(1).await.remove(0);
+    let own = club.book("anna", &club.desk, "03-03", (9, 10)).await;
+    let next = club.book("boris", &club.desk, "03-03", (10, 11)).await;
+    club.rules(json!({"cancel_notice_minutes": 3 * 1440})).await;
+    let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
+    let plan = browser
+        .open(&format!(
+            "/spaces/berlin?date=2026-03-03&from=09:00&to=10:00&moving={own}"
+        ))
+        .await;
+    let offered = plan.links("/spaces/berlin/book");
+    assert!(
+        !offered.is_empty() && offered.iter().all(|it| !it.contains(&other)),
+        "{offered:?}"
+    );
+
+    club.go_to("03-03", 9).await;
+    let page = format!("/bookings/{own}");
+    assert!(!browser.open(&page).await.text.contains("Extend to"));
+    let freeing =
+        json!({"space": "berlin", "starts_at": local("03-03", 10), "ends_at": local("03-03", 11)});
+    assert_eq!(
+        succeeded(club.admin_post("bookings/cancel", &freeing).await)["cancelled"],
+        1,
+        "{next}"
+    );
+    assert!(browser.open(&page).await.text.contains("Extend to"));
+}
+
+#[tokio::test]
+async fn an_end_that_the_clocks_skip_is_the_end_of_the_gap() {
+    let club = Club::new(&["anna"]).await;
+    let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
+    let plan = browser
+        .open("/spaces/berlin?date=2026-03-29&from=01:00&to=02:00")
+        .await;
+    let link = plan.links("/spaces/berlin/book").remove(0);
+    let form = browser.open(&link).await.form("/bookings");
+    assert_eq!(
+        [form.value("starts_at"), form.value("ends_at")],
+        ["2026-03-29T00:00:00Z", "2026-03-29T01:00:00Z"]
+    );
 }

@@ -73,7 +73,7 @@ space-hours-hint = z. B. 08:00–20:00. Trennen Sie mehrere Zeiträume mit Komm
 space-closures = Schließtage
 space-closures-hint = Pro Zeile ein Datum oder Zeitraum, dann der Grund, z. B. 2027-01-01 – 2027-01-08 Betriebsferien
 time-zone-change = Zeitzone auf { $zone } ändern?
-time-zone-change-why = Noch wurde nichts gespeichert. Bestehende Buchungen und Sperren behalten ihren Zeitpunkt. Ihre Ortszeit kann sich daher ändern und außerhalb der Öffnungszeiten liegen. Niemand wird benachrichtigt.
+time-zone-change-why = Noch wurde nichts gespeichert. Bestehende Buchungen und Sperren behalten ihren Zeitpunkt. Ihre Ortszeit kann sich daher ändern und außerhalb der Öffnungszeiten liegen. Nur in diesem Fall erhalten Mitglieder eine E-Mail.
 time-zone-change-example = Die Buchung für { $before } wird zum Beispiel als { $after } angezeigt.
 time-zone-change-confirm = Zeitzone ändern und speichern
 space-rules = Buchungsregeln
@@ -82,7 +82,7 @@ stranded = { $count ->
    *[other] { $count } Buchungen liegen an Schließtagen oder außerhalb der Öffnungszeiten
 }
 stranded-so-far = Mindestens { $count } Buchungen liegen an Schließtagen oder außerhalb der Öffnungszeiten
-stranded-why = Diese Buchungen gelten weiterhin, und niemand wurde benachrichtigt. Stornieren Sie die, die nicht stattfinden können; die Mitglieder werden dann benachrichtigt.
+stranded-why = Diese Buchungen gelten weiterhin. Die Mitglieder können sie verschieben oder stornieren, und Sie auch.
 stranded-of-day = { $count ->
     [one] { $count } Buchung
    *[other] { $count } Buchungen
@@ -372,7 +372,7 @@ verdict-upgrade-waiting-why = Alle Knoten laufen mit der neuen Version. Führen 
 
 ## Statistics
 statistics = Statistik
-statistics-how = Eine Buchung zählt in dem Monat, in dem sie beginnt, ihre Stunden dort, wo sie anfallen, in der Zeitzone des Standorts. Die Auslastung beruht auf den aktuellen Öffnungszeiten ab dem ersten Tag des Standorts und umfasst Plätze, die in Betrieb sind oder gebucht wurden.
+statistics-how = Eine Buchung zählt in dem Monat, in dem sie beginnt, ihre Stunden dort, wo sie anfallen, in der Zeitzone des Standorts. Die Auslastung beruht auf den Öffnungszeiten und den Plätzen in Betrieb, die der jeweilige Tag hatte.
 month-from = Erster Monat
 month-to = Letzter Monat
 stat-bookings = Buchungen

@@ -834,3 +834,5 @@ invitation-signed-in = Sie sind als { $name } angemeldet.
 invitation-sign-out = Abmelden und annehmen
 only-admin = Sie sind der einzige Administrator. Ohne Sie kann niemand Standorte und Mitglieder verwalten, bis der Betreiber des Servers jemanden ernennt.
 only-admin-add = Ernennen Sie zuerst jemand anderen
+field-email-own = Das ist bereits Ihre Adresse.
+move-instead = Zu { $desk } wechseln

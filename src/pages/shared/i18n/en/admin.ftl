@@ -73,7 +73,7 @@ space-hours-hint = e.g. 08:00–20:00 or 8am–8pm. Separate multiple periods wi
 space-closures = Closures
 space-closures-hint = One per line: a date or a range, then the reason, e.g. 2027-01-01 – 2027-01-08 Holidays
 time-zone-change = Change the time zone to { $zone }?
-time-zone-change-why = Nothing has been saved yet. Existing bookings and blocks keep their moment in time, so their local times can change, and some may fall outside opening hours. No one will be notified.
+time-zone-change-why = Nothing has been saved yet. Existing bookings and blocks keep their moment in time, so their local times can change, and some may fall outside opening hours. Only the members of those are emailed.
 time-zone-change-example = For example, the booking for { $before } will show as { $after }.
 time-zone-change-confirm = Change time zone and save
 space-rules = Booking rules
@@ -82,7 +82,7 @@ stranded = { $count ->
    *[other] { $count } bookings fall on closed days or outside opening hours
 }
 stranded-so-far = At least { $count } bookings fall on closed days or outside opening hours
-stranded-why = These bookings are still active and no one has been notified. Cancel any that can't go ahead, and those members will be notified.
+stranded-why = These bookings are still active. Their members can move or cancel them, and so can you.
 stranded-of-day = { $count ->
     [one] 1 booking
    *[other] { $count } bookings
@@ -373,7 +373,7 @@ verdict-upgrade-waiting-why = All nodes are running the new version. To finish, 
 
 ## Statistics
 statistics = Statistics
-statistics-how = A booking is counted in the month in which it starts, and its hours where they fall, in the space's time zone. Occupancy is based on the current opening hours from the space's first day, and covers desks that are in service or were booked.
+statistics-how = A booking is counted in the month in which it starts, and its hours where they fall, in the space's time zone. Occupancy is based on the opening hours and the desks in service that each day had.
 month-from = Start month
 month-to = End month
 stat-bookings = Bookings

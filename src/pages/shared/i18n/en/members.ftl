@@ -840,3 +840,5 @@ invitation-signed-in = You are signed in as { $name }.
 invitation-sign-out = Sign out and accept
 only-admin = You are the only administrator. Without you, nobody can manage the spaces and members until the server’s operator appoints another.
 only-admin-add = Make somebody else an administrator first
+field-email-own = This is already your address.
+move-instead = Move to { $desk }

@@ -73,7 +73,7 @@ space-hours-hint = P. ej., 08:00–20:00. Separe varios periodos con comas. Dej
 space-closures = Cierres
 space-closures-hint = Uno por línea: una fecha o un intervalo y el motivo, p. ej., 2027-01-01 – 2027-01-08 Vacaciones
 time-zone-change = ¿Cambiar la zona horaria a { $zone }?
-time-zone-change-why = Aún no se ha guardado nada. Las reservas y los bloqueos existentes conservan su instante, así que su hora local puede cambiar y quedar fuera del horario de apertura. No se avisará a nadie.
+time-zone-change-why = Aún no se ha guardado nada. Las reservas y los bloqueos existentes conservan su instante, así que su hora local puede cambiar y quedar fuera del horario de apertura. Solo en ese caso se avisa a los miembros.
 time-zone-change-example = Por ejemplo, la reserva del { $before } aparecerá como { $after }.
 time-zone-change-confirm = Cambiar zona horaria y guardar
 space-rules = Normas de reserva
@@ -82,7 +82,7 @@ stranded = { $count ->
    *[other] { $count } reservas caen en días de cierre o fuera del horario de apertura
 }
 stranded-so-far = Al menos { $count } reservas caen en días de cierre o fuera del horario de apertura
-stranded-why = Estas reservas siguen activas y no se ha avisado a nadie. Cancele las que no puedan mantenerse y se avisará a esos miembros.
+stranded-why = Estas reservas siguen activas. Sus miembros pueden moverlas o cancelarlas, y usted también.
 stranded-of-day = { $count ->
     [one] { $count } reserva
    *[other] { $count } reservas
@@ -372,7 +372,7 @@ verdict-upgrade-waiting-why = Todos los nodos ejecutan la nueva versión. Para f
 
 ## Statistics
 statistics = Estadísticas
-statistics-how = Una reserva cuenta en el mes en que empieza, y sus horas donde caen, en la zona horaria del espacio. La ocupación se basa en el horario de apertura actual desde el primer día del espacio y abarca los puestos en servicio o que se reservaron.
+statistics-how = Una reserva cuenta en el mes en que empieza, y sus horas donde caen, en la zona horaria del espacio. La ocupación se basa en el horario de apertura y los puestos en servicio que tuvo cada día.
 month-from = Mes inicial
 month-to = Mes final
 stat-bookings = Reservas

@@ -834,3 +834,5 @@ invitation-signed-in = Ha iniciado sesión como { $name }.
 invitation-sign-out = Cerrar sesión y aceptar
 only-admin = Es usted el único administrador. Sin usted, nadie podrá gestionar los espacios ni los miembros hasta que quien opera el servidor nombre a otro.
 only-admin-add = Nombre antes a otro administrador
+field-email-own = Esta ya es su dirección.
+move-instead = Cambiar a { $desk }

@@ -73,7 +73,7 @@ space-hours-hint = P. ex. 08:00–20:00. Séparez les plages par des virgules. 
 space-closures = Fermetures
 space-closures-hint = Une par ligne : une date ou une période, puis le motif, p. ex. 2027-01-01 – 2027-01-08 Congés
 time-zone-change = Passer au fuseau horaire { $zone } ?
-time-zone-change-why = Rien n’a encore été enregistré. Les réservations et blocages existants restent au même instant : leur heure locale peut donc changer et sortir des heures d’ouverture. Personne ne sera averti.
+time-zone-change-why = Rien n’a encore été enregistré. Les réservations et blocages existants restent au même instant : leur heure locale peut donc changer et sortir des heures d’ouverture. Les membres ne sont avertis que dans ce cas.
 time-zone-change-example = Par exemple, la réservation du { $before } s’affichera ainsi : { $after }.
 time-zone-change-confirm = Changer de fuseau et enregistrer
 space-rules = Règles de réservation
@@ -82,7 +82,7 @@ stranded = { $count ->
    *[other] { $count } réservations tombent un jour de fermeture ou hors des heures d’ouverture
 }
 stranded-so-far = Au moins { $count } réservations tombent un jour de fermeture ou hors des heures d’ouverture
-stranded-why = Ces réservations restent actives et personne n’a été averti. Annulez celles qui ne peuvent pas avoir lieu : les membres concernés seront prévenus.
+stranded-why = Ces réservations restent actives. Leurs membres peuvent les déplacer ou les annuler, et vous aussi.
 stranded-of-day = { $count ->
     [one] { $count } réservation
    *[other] { $count } réservations
@@ -372,7 +372,7 @@ verdict-upgrade-waiting-why = Tous les nœuds exécutent la nouvelle version. Po
 
 ## Statistics
 statistics = Statistiques
-statistics-how = Une réservation compte dans le mois où elle commence, et ses heures là où elles tombent, dans le fuseau horaire de l’espace. L’occupation repose sur les heures d’ouverture actuelles depuis le premier jour de l’espace et couvre les postes en service ou ayant été réservés.
+statistics-how = Une réservation compte dans le mois où elle commence, et ses heures là où elles tombent, dans le fuseau horaire de l’espace. L’occupation repose sur les heures d’ouverture et les postes en service de chaque jour.
 month-from = Mois de début
 month-to = Mois de fin
 stat-bookings = Réservations

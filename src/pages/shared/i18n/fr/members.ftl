@@ -837,3 +837,5 @@ invitation-signed-in = Votre session est celle de { $name }.
 invitation-sign-out = Se déconnecter et accepter
 only-admin = Vous êtes le seul administrateur. Sans vous, personne ne pourra gérer les espaces ni les membres tant que l’exploitant du serveur n’en aura pas nommé un autre.
 only-admin-add = Nommez d’abord un autre administrateur
+field-email-own = C’est déjà votre adresse.
+move-instead = Passer à { $desk }

@@ -1,0 +1,63 @@
+// Terms before the button, the bookings that an edit affects, and input that outlives its session.
+import assert from "node:assert/strict";
+import { ADMIN, api, clean, day, person, pictured, register, signIn, token } from "../lib.mjs";
+
+const daily = Object.fromEntries(["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map((name) => [name, [["08:00", "20:00"]]]));
+
+async function makeSpace(slug, rules) {
+  const desks = [{ label: "T-1", x: 150, y: 100 }, { label: "T-2", x: 400, y: 100 }];
+  const halls = [{ name: "Hall", plan: { width: 600, height: 300 }, desks }];
+  const body = { slug, name: `Space ${slug}`, time_zone: "UTC", opening_hours: daily, rules, halls };
+  await api("PUT", `/admin/spaces/${slug}`, { token: await token(ADMIN), body });
+}
+
+async function pick(page, slug, ahead) {
+  await page.goto(`/spaces/${slug}?date=${day(ahead)}&from=10:00&to=12:00`);
+  await page.locator("a.desk.free").first().click();
+}
+
+export const journeys = {
+  "reads the cancellation deadline on the plan, and is told when the desk's day is closed": async () => {
+    await makeSpace("terms", { cancel_notice_minutes: 3 * 1440 });
+    const page = await person({ phone: true });
+    await register(page);
+    await pick(page, "terms", 2);
+    assert.match(await page.innerText("#desk-form"), /won't be able to cancel/);
+    await pictured(page, "terms-binding", false);
+    await pick(page, "terms", 6);
+    assert.match(await page.innerText("#desk-form"), /^You can cancel or change a booking up to[^.]*\.\s*Book/);
+    await page.locator("#desk-form button").click();
+    await page.waitForURL(/done=booked/);
+
+    const staff = await person();
+    await signIn(staff, ADMIN);
+    await staff.goto("/admin/spaces/terms");
+    await staff.fill("[name=closures]", `${day(6)} Painting`);
+    await staff.locator("form:has([name=closures]) button.main").first().click();
+    await staff.locator("#affected li", { hasText: "T-1" }).waitFor();
+    await pictured(staff, "terms-affected");
+    await staff.locator("#affected button.main").click();
+    await staff.locator("[name=closures]").waitFor();
+    await page.reload();
+    assert.match(await page.innerText("main"), /Closed at this time/);
+    await pictured(page, "terms-closed");
+    clean(page);
+    clean(staff);
+  },
+
+  "sends a form again after its session has ended": async () => {
+    const page = await person({ phone: true });
+    const account = await register(page);
+    await page.goto("/profile");
+    await page.fill("[name=display_name]", "Kept Name");
+    await api("DELETE", "/sessions", { token: await token(account) });
+    await page.locator('form[action="/profile/name"] button').click();
+    await page.locator("#kept-input").waitFor();
+    await pictured(page, "kept-input");
+    await signIn(await page.context().newPage(), account);
+    await page.locator("#kept-input button").click();
+    await page.locator("#kept-input", { hasText: "You are now signed in" }).locator("button").click();
+    await page.waitForURL(/done=name/);
+    assert.equal(await page.inputValue("[name=display_name]"), "Kept Name");
+  },
+};
