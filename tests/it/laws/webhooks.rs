@@ -24,15 +24,21 @@ impl WebhookClient for Receiver {
     }
 }
 
-/// Whether a message gives a reason to read a booking again.
-fn concerns(message: &Value, booking: &Value, is_known: bool) -> bool {
+/// Whether a message gives a reason to read a field of a booking again. `known` is null for a new booking.
+fn concerns(message: &Value, known: &Value, booking: &Value, field: &str) -> bool {
     let data = &message["data"];
     match text(&message["type"]) {
-        "imported" => !is_known,
+        "imported" => known.is_null(),
         // The times are shown in the space's time zone.
-        "space_changed" => data["space"] == booking["space"],
-        "desk_changed" => data["desk"] == booking["desk"],
-        "erased" | "renamed" | "email_changed" => data["user"] == booking["user"],
+        "space_changed" => {
+            data["space"] == booking["space"]
+                && !known.is_null()
+                && known["time_zone"] != booking["time_zone"]
+        }
+        "desk_changed" => data["desk"] == booking["desk"] && field == "desk_label",
+        "erased" | "renamed" | "email_changed" => {
+            data["user"] == booking["user"] && field.starts_with("user_")
+        }
         _ => data["booking"] == booking["id"],
     }
 }
@@ -62,20 +68,20 @@ pub(super) async fn follow(world: &mut World) -> Checked {
         // A booking becomes past by time alone.
         shown["status"] = (shown["status"] == "cancelled").into();
         let id = text(&shown["id"]).to_owned();
-        let known = world.mirror.insert(id, shown.clone());
-        if messages
-            .iter()
-            .any(|it| concerns(it, &shown, known.is_some()))
-        {
-            continue;
-        }
-        let known = known.unwrap_or_default();
+        let known = world.mirror.insert(id, shown.clone()).unwrap_or_default();
+        let is_told = |field| {
+            messages
+                .iter()
+                .any(|it| concerns(it, &known, &shown, field))
+        };
         let mut fields = shown.as_object().into_iter().flatten();
-        if let Some((name, _)) = fields.find(|(name, value)| known[name] != **value) {
+        if let Some((name, _)) =
+            fields.find(|(name, value)| known[name] != **value && !is_told(name))
+        {
             Law::Webhooks.require(
                 false,
                 format!("no webhook tells of a change of {name}"),
-                (known, &shown),
+                (&known, &shown),
             )?;
         }
     }
