@@ -172,6 +172,8 @@ gates! {
     lets_late_promotions_be_declined = 9;
     /// Whether a seat that has moved to another time stays when its group is cancelled, and an organiser without a seat is emailed.
     follows_groups = 9;
+    /// Whether a desk's releases come back if it is assigned to their owner again.
+    restores_releases = 9;
     /// Whether the bookings that a block cancels get a notice.
     explains_blocks = 9;
     /// Whether erased details are an event, a ping or a new URL ends a webhook's wait, a new filter reaches no old event,

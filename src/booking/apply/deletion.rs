@@ -133,6 +133,9 @@ impl Entry<'_> {
         if keys::RENAMED_DESK.get(self.store, desk.id).is_some() {
             keys::RENAMED_DESK.delete(self.store, desk.id);
         }
+        if keys::FORMER_ASSIGNMENT.get(self.store, desk.id).is_some() {
+            keys::FORMER_ASSIGNMENT.delete(self.store, desk.id);
+        }
         self.totals().desks -= 1;
         records
     }

@@ -109,6 +109,9 @@ pub(crate) const DESK_OF_OWNER: Index<(UserId, DeskId)> = Index::new(0x7d);
 pub(crate) const FORMER_LAYOUT: Table<(SpaceId, (Instant, u64)), FormerLayout> = Table::new(0xd1);
 /// The log index at which a desk with bookings last got another label or kind.
 pub(crate) const RENAMED_DESK: Table<DeskId, u64> = Table::new(0xd2);
+/// The last assignment of a desk that ended with releases ahead.
+pub(crate) const FORMER_ASSIGNMENT: Table<DeskId, crate::memberships::assignment::Assignment> =
+    Table::new(0xd7);
 /// The unfinished reviews.
 pub(crate) const REVIEW: Table<SpaceId, review::Progress> = Table::new(0xd3);
 /// Images, pending or in use.

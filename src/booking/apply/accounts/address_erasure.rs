@@ -99,7 +99,6 @@ impl Entry<'_> {
             (guest.person, guest.emailed) = (Guest { name, email: None }, false);
             keys::booking_info::put(self.store, &booking, &info);
         }
-        self.record(booking.space, EventKind::DetailsChanged { booking: id });
         self.commit_version(booking);
     }
 }

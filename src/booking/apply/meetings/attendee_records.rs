@@ -15,7 +15,6 @@ use crate::{
         self,
         timer::{Timer, TimerKind},
     },
-    ledger::EventKind,
     meetings::attendee::{Attendance, Attendee, Person},
     query,
     reply::Refusal,
@@ -192,14 +191,7 @@ impl Entry<'_> {
             keys::BOOKING_OF_ATTENDEE.remove(self.store, (user, *booking));
             // A list that was read before must not bring the address back.
             if format::erases_addresses_everywhere(self.stamp.format) {
-                let booking = self.stored_booking(*booking);
-                self.record(
-                    booking.space,
-                    EventKind::DetailsChanged {
-                        booking: booking.id,
-                    },
-                );
-                self.commit_version(booking);
+                self.commit_version(self.stored_booking(*booking));
             }
         }
         bookings.len() > MAX_ERASED

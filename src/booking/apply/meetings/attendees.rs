@@ -214,7 +214,9 @@ impl Entry<'_> {
             self.email_attendee(&booking, &mut attendee, Topic::Cancelled);
             attendee.state = Attendance::Declined;
             self.save_attendee(&booking, &attendee);
-            self.record(booking.space, EventKind::DetailsChanged { booking: id });
+            if !crate::format::reports_every_change(self.stamp.format) {
+                self.record(booking.space, EventKind::DetailsChanged { booking: id });
+            }
             self.commit_version(booking);
         }
         Ok(Outcome::Done)

@@ -124,6 +124,9 @@ impl Entry<'_> {
                 .get(self.store, id)
                 .expect("the index names visitors that exist");
             self.erase_visitor(&visitor);
+            if crate::format::reports_every_change(self.stamp.format) {
+                self.record(visitor.space, EventKind::VisitorRemoved { visitor: id });
+            }
         }
     }
 

@@ -65,8 +65,31 @@ impl Entry<'_> {
         let from_now_on = Interval::new(self.now(), Instant::MAX).into_iter();
         let freed = from_now_on.map(|interval| (desk.space, id, interval));
         self.promotion.freed.extend(freed);
-        let releases = Vec::new();
+        let releases = self.swap_releases(&desk, owner);
         self.save_assignment(desk, owner.map(|owner| Assignment { owner, releases }));
+    }
+
+    /// Keeps the releases of a desk's present owner, and returns those that its next owner had, so that an Undo loses none.
+    fn swap_releases(&mut self, desk: &Desk, next: Option<UserId>) -> Vec<Interval> {
+        if !crate::format::restores_releases(self.stamp.format) {
+            return Vec::new();
+        }
+        let now = self.now();
+        let ahead = |mut it: Assignment| {
+            it.drop_ended(now);
+            Some(it).filter(|it| !it.releases.is_empty())
+        };
+        let former = keys::FORMER_ASSIGNMENT
+            .get(self.store, desk.id)
+            .filter(|it| Some(it.owner) == next);
+        match desk.assignment.0.clone().and_then(ahead) {
+            Some(present) => keys::FORMER_ASSIGNMENT.put(self.store, desk.id, &present),
+            None if former.is_some() => keys::FORMER_ASSIGNMENT.delete(self.store, desk.id),
+            None => {}
+        }
+        former
+            .and_then(ahead)
+            .map_or_else(Vec::new, |it| it.releases)
     }
 
     pub(super) fn release_desk(
