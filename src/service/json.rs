@@ -3,7 +3,7 @@
 use jiff::{Timestamp, tz::TimeZone};
 use mesto_booking::{
     Instant, Interval,
-    accounts::identity::Identity,
+    accounts::{account::Role, identity::Identity},
     ids::{BookingId, DeskId, WaitId},
     ledger::EventKind,
     spaces::removal::Target,
@@ -143,6 +143,11 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         EventKind::Identity(
             Identity::PassGiven { pass, .. } | Identity::PassRemoved { pass, .. },
         ) => json!({"pass": pass.to_string()}),
+        EventKind::Identity(Identity::RoleSet { role, .. }) => json!({"role": match role {
+            Role::Member => "member",
+            Role::FrontDesk(_) => "front_desk",
+            Role::Admin => "admin",
+        }}),
         EventKind::Identity(Identity::PlanSet { plan, .. }) => {
             json!({"plan": plan.map(|plan| plan.to_string())})
         }

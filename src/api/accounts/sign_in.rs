@@ -36,6 +36,9 @@ pub(crate) async fn register(
         .service
         .register(&context, key, address, account)
         .await?;
+    app.service
+        .send_needed_verification(&context, result.value.id)
+        .await;
     Ok(JsonResponse::created(result, |user| UserBody::show(&user))
         .at(|_| "/api/v1/me".to_owned())
         .version(|user| user.version))

@@ -12,6 +12,7 @@ use mesto_api::{
     extract::{ClientAddress, ClientName},
     problem::{Code, Problem},
 };
+use mesto_booking::ids::UserId;
 use mesto_booking::text::Email;
 use mesto_service::{
     Context, Failure, Write,
@@ -293,7 +294,7 @@ pub(crate) async fn register(
     let next = form.text("next");
     let next = links::own(&next).unwrap_or("/");
     match registered(&ctx, address, &form).await {
-        Ok((email, password)) => {
+        Ok((user, email, password)) => {
             let context: &Context = &ctx.context;
             let wanted = SignInRequest {
                 email,
@@ -306,6 +307,8 @@ pub(crate) async fn register(
             let call = || service.sign_in(context, key.as_ref(), address, wanted.clone());
             let session = write(call).await.0.map_err(Failure::after)?;
             welcome::store_choices(&ctx, &session.value, &form).await;
+            // Only now is the language of the email known.
+            service.send_needed_verification(context, user).await;
             Ok(opened_session(&ctx, &session.value, next))
         }
         Err(failure) => {
@@ -329,7 +332,7 @@ async fn registered(
     ctx: &PageContext,
     address: IpAddr,
     form: &Form,
-) -> Result<(Email, Password), Failure> {
+) -> Result<(UserId, Email, Password), Failure> {
     let account = NewUser {
         email: form.text("email"),
         password: form.text("password"),
@@ -343,8 +346,7 @@ async fn registered(
         ctx.service()
             .register(&ctx.context, key.as_ref(), address, account.clone())
     };
-    write(call).await.0?;
-    Ok((email, password))
+    Ok((write(call).await.0?.value.id, email, password))
 }
 
 /// Signs out. The browser forgets the session even if the cluster is unreachable.

@@ -49,7 +49,7 @@ enum Outcome<'a> {
     Refused(&'a Form, &'a Problem),
     /// The bookings that it would cancel.
     Preview(&'a Form, &'a [String]),
-    Cancelled(&'a Form, &'a BulkCancelled),
+    Cancelled(&'a Form, &'a BulkCancelled, &'a [String]),
 }
 
 async fn bulk_cancel_page(
@@ -84,7 +84,10 @@ async fn bulk_cancel_page(
     let hall = sent.map(|form| form.text("hall")).unwrap_or_default();
     let main = html! {
         div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
-        @if let Outcome::Cancelled(form, cancelled) = result { (outcome(ctx, &path, form, cancelled)) }
+        @if let Outcome::Cancelled(form, cancelled, left) = result {
+            (outcome(ctx, &path, form, cancelled))
+            @if cancelled.resume_at.is_none() && !left.is_empty() { div.card { (affected::list(left)) } }
+        }
         form.card.stack method="post" action=(path) data-send {
             (ctx.hidden_fields())
             (error_summary(ctx, problem))
@@ -158,11 +161,12 @@ pub(crate) async fn submit(
             .await
             .0?
             .value;
+        let left = preview(&staff_ctx, &wanted).await.unwrap_or_default();
         Ok(bulk_cancel_page(
             &staff_ctx,
             &space,
             None,
-            Outcome::Cancelled(&form, &cancelled),
+            Outcome::Cancelled(&form, &cancelled, &left),
         )
         .await)
     };
@@ -190,7 +194,7 @@ fn request_of(form: &Form, space: &str, zone: &TimeZoneName) -> BulkCancelReques
     }
 }
 
-/// A line for each of the first bookings that would be cancelled.
+/// A line for each of the first bookings that would be cancelled, or stay because they have started.
 async fn preview(staff_ctx: &StaffContext, wanted: &NewBulkCancel) -> Result<Vec<String>, Failure> {
     let StaffContext { ctx, staff, .. } = staff_ctx;
     let now = Instant::from_ms(ctx.service().now_ms());
@@ -199,7 +203,7 @@ async fn preview(staff_ctx: &StaffContext, wanted: &NewBulkCancel) -> Result<Vec
         hall: wanted.hall,
         desk: None,
         user: None,
-        status: None,
+        status: Some(mesto_booking::bookings::booking::BookingStatus::Active),
         approval: None,
         from: Some(wanted.interval.starts().max(now)),
         to: Some(wanted.interval.ends()),
@@ -208,12 +212,14 @@ async fn preview(staff_ctx: &StaffContext, wanted: &NewBulkCancel) -> Result<Vec
     };
     let found = read(|consistency| ctx.service().list_bookings(staff, consistency, &list));
     let (all, next) = found.await?.indexed.value;
-    let upcoming = all
-        .iter()
-        .filter(|it| it.shown.details.booking.interval.starts() > now);
+    let line = |it: &mesto_service::bookings::booking_list::Listed| {
+        let line = affected::line(ctx, it);
+        if it.shown.details.booking.interval.starts() > now {
+            line
+        } else {
+            format!("{line} · {}", ctx.locale.t("clear-started"))
+        }
+    };
     let more = next.map(|_| ctx.locale.t("affected-more"));
-    Ok(upcoming
-        .map(|it| affected::line(ctx, it))
-        .chain(more)
-        .collect())
+    Ok(all.iter().map(line).chain(more).collect())
 }

@@ -113,13 +113,22 @@ pub(crate) async fn show(
     let whole = read(|consistency| service.exported_space(admin, consistency, &space)).await?;
     let floor = &found.indexed.value;
     let body = HallBody::show(&floor.hall, &floor.desks, &floor.zone_rules);
+    let archived = read(|consistency| service.archived_parts(admin, consistency, &space)).await?;
+    let archived = archived
+        .indexed
+        .value
+        .desks
+        .into_iter()
+        .filter(|it| it.hall == floor.hall.id);
+    let mut body = json!(body);
+    body["archived_labels"] = archived.map(|it| it.label.to_string()).collect();
     let name = floor.hall.name.to_string();
     let path = hall_path(&space, &floor.hall.id.to_string());
     let main = html! {
         (success_banner(ctx, query.as_deref()))
         (head(ctx, &whole.indexed.value, Some(&name)))
         @if floor.hall.is_archived() { (super::removal::banner(ctx, &path, &name)) } @else {
-            (editor(ctx, &space, Some(floor), &json!(body)))
+            (editor(ctx, &space, Some(floor), &body))
             (table(ctx, &space, floor))
             p.actions {
                 noscript { a.button href={ (path) "/image" } { (ctx.locale.t("hall-image")) } }

@@ -93,6 +93,9 @@ async fn shown(admin_ctx: &AdminContext, names: &Names, sent: Option<Sent<'_>>) 
     };
     let title = locale.t_with(id, &[("name", name.into())]);
     let problem = sent.as_ref().map(|sent| &sent.problem);
+    let desks = Vec::from_iter(desk);
+    let owners = read(|consistency| service.owners(admin, consistency, &desks)).await?;
+    let owner = owners.indexed.value.into_iter().flatten().next();
     let mut lines = Vec::new();
     for booking in sent.iter().flat_map(|sent| &sent.bookings) {
         let label = service.desk_label(booking.desk).await?.unwrap_or_default();
@@ -117,6 +120,7 @@ async fn shown(admin_ctx: &AdminContext, names: &Names, sent: Option<Sent<'_>>) 
             (ctx.hidden_fields())
             (error_summary(ctx, problem))
             p { (locale.t("remove-why")) }
+            @if let Some(owner) = owner { p.alert.user-text { (locale.t_with("remove-assigned", &[("name", owner.name().to_owned().into())])) } }
             @if let Some(sent) = &sent {
                 @if !lines.is_empty() { ul { @for line in lines { (line) } @if sent.more { li { "…" } } } }
                 input type="hidden" name="cancel_bookings" value="yes";

@@ -1,6 +1,6 @@
 // The editor of floor plans. The hall is held in floor.js; this draws it, takes what mouse, finger and keyboard do, and
 // saves. Nothing leaves the browser before it is saved, except the floor's picture, which is uploaded when it is chosen.
-import { History, after, freeLabel, goneOn, inReadingOrder, isAsIn, merged, opened, sizeOf, tableScale, toSave } from "./floor.js";
+import { History, after, freeLabel as labelFreeAmong, goneOn, inReadingOrder, isAsIn, merged, opened, sizeOf, tableScale, toSave } from "./floor.js";
 import { definitions, drawDesk, drawWall, drawWord, drawZones, el } from "./furniture.js";
 import { say as tell } from "./send.js";
 
@@ -11,6 +11,14 @@ const words = JSON.parse(root.dataset.say);
 const MARGIN = 24;
 
 const first = JSON.parse(root.dataset.floor);
+const archived = (first.archived_labels ?? []).map((label) => ({ label }));
+
+/**
+ * The next label that no desk has. An archived desk keeps its label.
+ * @param {{label: string}[]} desks
+ * @param {string} like
+ */
+const freeLabel = (desks, like) => labelFreeAmong([...desks, ...archived], like);
 let version = first.version;
 const isNew = !first.id;
 const address = root.dataset.save;
@@ -290,7 +298,7 @@ const fresh = () => Math.max(0, ...things().map((thing) => thing.key), ...floor(
 function placeDesk(at) {
   const now = history.change();
   const last = now.desks.at(-1);
-  const label = last ? freeLabel(now.desks, after(last.label)) : "A-1";
+  const label = last ? freeLabel(now.desks, after(last.label)) : freeLabel([], "A-1");
   const desk = { key: fresh(), label, ...point(at), rotation: last?.rotation ?? 0, zone: last?.zone ?? null, features: [...(last?.features ?? [])], active: true };
   Object.assign(desk, { kind: last?.kind ?? "desk", capacity: last?.capacity ?? null, size: structuredClone(last?.size ?? null) });
   now.desks.push(desk);

@@ -501,7 +501,23 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
     };
     let (moved, waited) = write(call).await;
     match moved {
-        Ok(_) => Ok(done(id, "moved", waited)),
+        Ok(moved) => {
+            // A member who moves by a desk's code is there. If this fails, the booking's page offers Check in.
+            let booking = &moved.value.details.booking;
+            if form.optional("arrived").is_some()
+                && booking.check_in.is_some()
+                && booking.checked_in_at.is_none()
+            {
+                let unkeyed = mesto_service::Write::unkeyed(&ctx.context);
+                if let Err(failure) = write(|| ctx.service().check_in(&caller, &unkeyed, id))
+                    .await
+                    .0
+                {
+                    tracing::debug!(?failure, "a move by a desk's code did not check in");
+                }
+            }
+            Ok(done(id, "moved", waited))
+        }
         Err(failure) => conflict_page(&ctx, &form, failure, &wanted_of(&request), Some(id)).await,
     }
 }

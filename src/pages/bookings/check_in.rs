@@ -3,7 +3,7 @@
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::bookings::wire::check_in::DeskCheckInRequest;
-use mesto_booking::{Instant, ids::DeskId, instant::HOUR_MS, text::TimeZoneName};
+use mesto_booking::{Instant, Interval, ids::DeskId, instant::HOUR_MS, text::TimeZoneName};
 use mesto_service::Failure;
 
 use super::{
@@ -51,8 +51,7 @@ pub(crate) async fn at_desk(
         .await?;
     let (desk, space) = place.ok_or(Failure::NotFound("desk"))?;
     let now = Instant::from_ms(service.now_ms());
-    let mut own = upcoming(&ctx, &caller).await?.indexed.value;
-    own.retain(|placed| !placed.shown.details.booking.is_guest());
+    let own = upcoming(&ctx, &caller).await?.indexed.value;
     let mut bookings = own.iter().map(|placed| &placed.shown.details.booking);
     let is_expected = bookings
         .any(|it| it.desk == desk.id && (it.is_running(now) || check_in_due(it, now).is_some()));
@@ -60,9 +59,26 @@ pub(crate) async fn at_desk(
     if !is_expected {
         ends = service.walk_in_ends(&caller, desk.id).await?;
         elsewhere = own.iter().find(|it| {
-            it.running.is_some() && it.space.id == space.id && it.desk.kind() == desk.kind()
+            it.running.is_some()
+                && !it.shown.details.booking.is_guest()
+                && it.space.id == space.id
+                && it.desk.kind() == desk.kind()
         });
     }
+    let is_refused = match elsewhere {
+        Some(placed) => {
+            let booking = &placed.shown.details.booking;
+            let rest = placed
+                .running
+                .and_then(|it| Interval::new(it.rest_from, booking.interval.ends()).ok());
+            rest.is_some_and(|it| {
+                service
+                    .refusal_of_move(&caller, Some(booking.id), desk.id, it)
+                    .is_some()
+            })
+        }
+        None => ends.is_empty() && own.iter().all(|it| it.desk.id != desk.id),
+    };
     let query = query.unwrap_or_default();
     let mut pairs = form_urlencoded::parse(query.as_bytes());
     let code = pairs.find(|(name, _)| name == "code");
@@ -72,10 +88,14 @@ pub(crate) async fn at_desk(
         section.narrow {
             p.eyebrow { (locale.t("check-in")) }
             h1 { (desk.label) }
-            @if let Some(placed) = elsewhere {
+            @if is_refused {
+                p { (locale.t("scan-refused")) }
+                p { a.button.main href={ "/spaces/" (space.details.slug) } { (locale.t("nav-find")) } }
+            } @else if let Some(placed) = elsewhere {
                 @let booking = &placed.shown.details.booking;
                 p { (locale.t_with("scan-elsewhere", &[("desk", placed.desk.label.to_string().into())])) }
                 (move_form(&ctx, booking, (desk.id, booking.interval.ends()), &html! {
+                    input type="hidden" name="arrived" value="yes";
                     button.main { (icon("check")) (locale.t("move-here")) }
                 }))
             } @else {

@@ -119,7 +119,8 @@ fn seat_row(
             div.booking-what {
                 h2 { (placed.desk.label) }
                 p { (placed.hall.name) " · " (whose)
-                    @if !is_open(placed, now) { " · " (status_label(ctx, placed, now)) } }
+                    @if !is_open(placed, now) { " · " (status_label(ctx, placed, now)) }
+                    @if let Some(why) = booking.unavailable.0 { " · " strong { (locale.t(super::unavailable_id(why))) } } }
                 @if let Some(time) = group_time.filter(|it| *it != booking.interval) {
                     p { (ctx.interval(booking.interval, &placed.shown.details.time_zone))
                         @if !time.overlaps(booking.interval) { " · " (locale.t("seat-moved")) } }

@@ -220,8 +220,8 @@ fn booking_main(
                 @if booking.is_pending() {
                     p { (locale.t("pending-why")) @if is_anothers { " " a href="/admin/requests" { (locale.t("requests")) } } }
                 }
-                @if let Some(why) = booking.unavailable.0.filter(|_| status == BookingStatus::Active) {
-                    p.alert { strong { (locale.t(unavailable_id(why))) ". " } @if booking.checked_in_at.is_none() { (locale.t("unavailable-why")) } }
+                @if let Some(why) = booking.unavailable.0.filter(|_| status != BookingStatus::Past) {
+                    p.alert { strong { (locale.t(unavailable_id(why))) ". " } @if booking.is_active() && booking.checked_in_at.is_none() { (locale.t("unavailable-why")) } }
                 }
                 (running::check_in(ctx, placed, day.now))
                 (running::check_in_ahead(ctx, placed, day.now))

@@ -17,7 +17,8 @@ use mesto_booking::{
 };
 use mesto_service::{
     Consistency, Failure,
-    memberships::{balances::MemberMonth, plans::Place, usage::Used},
+    memberships::{assignments::AssignedDesk, balances::MemberMonth, plans::Place, usage::Used},
+    spaces::day::{Cell, WhichDay},
 };
 
 use self::desks::Refused;
@@ -246,7 +247,7 @@ pub(crate) fn terms(locale: &Locale, plan: &MembershipPlan, places: &[Place]) ->
     }
 }
 
-/// For a member without bookings: the sentence that names their assigned desk, if they have one.
+/// For a member without bookings: the sentence that names their assigned desk, if they have one and it is theirs all day.
 pub(crate) async fn own_desk(ctx: &PageContext) -> Result<Option<String>, Failure> {
     let Some(caller) = ctx.caller() else {
         return Ok(None);
@@ -256,11 +257,36 @@ pub(crate) async fn own_desk(ctx: &PageContext) -> Result<Option<String>, Failur
         .own_desks(caller, Consistency::LOCAL)
         .await?
         .value;
-    let sentence = |desk: String| {
-        ctx.locale
-            .t_with("own-desk-waits", &[("desk", desk.into())])
+    let Some(AssignedDesk {
+        desk,
+        space,
+        releases,
+    }) = desks.first()
+    else {
+        return Ok(None);
     };
-    Ok(desks
-        .first()
-        .map(|own| sentence(own.desk.label.to_string())))
+    let slug = space.details.slug.as_str();
+    let day = ctx
+        .service()
+        .day(Some(caller), Consistency::LOCAL, slug, WhichDay::Next, None);
+    let Ok(day) = day.await.map(|it| it.value) else {
+        return Ok(None);
+    };
+    let cells = day
+        .desks
+        .iter()
+        .filter(|(it, _)| it.id == desk.id)
+        .flat_map(|(_, cells)| cells);
+    let is_gone = !desk.active
+        || cells
+            .into_iter()
+            .any(|it| matches!(it, Cell::Taken | Cell::Blocked))
+        || day
+            .slots
+            .iter()
+            .any(|slot| releases.iter().any(|it| it.overlaps(slot.interval)));
+    Ok((!is_gone).then(|| {
+        ctx.locale
+            .t_with("own-desk-waits", &[("desk", desk.label.to_string().into())])
+    }))
 }

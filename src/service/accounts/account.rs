@@ -118,9 +118,6 @@ impl Service {
         {
             self.failures_by_address.failed(&address, self.now_ms());
         }
-        if let Ok(user) = &made {
-            self.send_needed_verification(context, user.value.id).await;
-        }
         made
     }
 

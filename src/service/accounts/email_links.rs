@@ -123,7 +123,8 @@ impl Service {
 
     /// Sends a verification email unasked, if the settings require a verified address and no link is out. After a failure, the member
     /// can ask for one.
-    pub(super) async fn send_needed_verification(&self, context: &Context, user: UserId) {
+    #[crate::boxed]
+    pub async fn send_needed_verification(&self, context: &Context, user: UserId) {
         let is_required = self.read_local(|view| query::settings(view.store).verify_email);
         if !is_required.is_ok_and(|it| it.value) {
             return;

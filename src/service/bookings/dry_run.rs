@@ -73,10 +73,22 @@ impl Service {
     /// Why the caller could not book a desk, as this node knows; `None` if they could, or it cannot tell.
     #[must_use]
     pub fn refusal_of(&self, caller: &Caller, desk: DeskId, time: Interval) -> Option<Refusal> {
+        self.refusal_of_move(caller, None, desk, time)
+    }
+
+    /// As [`Self::refusal_of`], for a booking that would move there.
+    #[must_use]
+    pub fn refusal_of_move(
+        &self,
+        caller: &Caller,
+        moving: Option<BookingId>,
+        desk: DeskId,
+        time: Interval,
+    ) -> Option<Refusal> {
         let wanted = DryRunQuery {
             user: None,
             for_guest: false,
-            moving: None,
+            moving,
             desk: Some(desk),
             spans: vec![(time.starts(), Some(time.ends()))],
         };

@@ -210,7 +210,7 @@ fn about_booking(
         (is_uninformed && matches!(topic, Topic::Booked | Topic::Changed))
             .then_some(Row::GuestNotEmailed),
         (wording == Wording::ToAttendee && booking.is_pending()).then_some(Row::Pending),
-        (booking.unavailable.0.filter(|_| !is_removal)).map(Row::Unavailable),
+        booking.unavailable.0.map(Row::Unavailable),
         organiser.map(Row::Organiser),
         Some(Row::Desk),
         Some(Row::Hall),

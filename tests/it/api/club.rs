@@ -106,7 +106,7 @@ impl Club {
                 it["halls"][0]["desks"]
                     .as_array_mut()
                     .expect("desks")
-                    .extend(new)
+                    .extend(new);
             })
             .await;
         let desks = space["halls"][0]["desks"].as_array().expect("desks").iter();

@@ -58,14 +58,17 @@ async fn an_event_about_an_account_names_its_user() {
     let (club, receiver) = (Club::new(&["anna"]).await, Receiver::start().await);
     make(
         &club.app,
-        json!({"url": receiver.url, "events": ["plan_set", "barred"]}),
+        json!({"url": receiver.url, "events": ["plan_set", "role_set", "barred"]}),
     )
     .await;
     let leader = Leader::begin(&club.app);
     club.plan("anna", &[]).await;
-    let anna = club.set("anna", json!({"status": "disabled"})).await;
-    receiver.has_taken(2).await;
+    let anna = club
+        .set("anna", json!({"status": "disabled", "role": "admin"}))
+        .await;
+    receiver.has_taken(3).await;
     leader.end().await;
+    assert_eq!(receiver.taken.lock()[1].json()["data"]["role"], "admin");
     assert!(
         receiver
             .taken

@@ -1,6 +1,7 @@
 //! Tests of the pages of bookings.
 
 mod affected;
+mod assigned;
 mod history;
 mod offers;
 mod series_days;

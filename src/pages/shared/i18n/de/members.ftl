@@ -836,3 +836,4 @@ only-admin = Sie sind der einzige Administrator. Ohne Sie kann niemand Standorte
 only-admin-add = Ernennen Sie zuerst jemand anderen
 field-email-own = Das ist bereits Ihre Adresse.
 move-instead = Zu { $desk } wechseln
+scan-refused = Sie haben hier keine Buchung und können diesen Platz jetzt nicht nehmen.

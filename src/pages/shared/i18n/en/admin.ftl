@@ -664,3 +664,5 @@ clear-preview = Show whose bookings these are
 clear-nobody = No bookings would be cancelled.
 kind-place-changed = Booked place changed
 kind-organiser-email-due = Email to a group’s organiser
+remove-assigned = It is assigned to { $name }, who gets no email about this.
+clear-started = has started and stays; tell them yourself

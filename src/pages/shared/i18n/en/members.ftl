@@ -842,3 +842,4 @@ only-admin = You are the only administrator. Without you, nobody can manage the 
 only-admin-add = Make somebody else an administrator first
 field-email-own = This is already your address.
 move-instead = Move to { $desk }
+scan-refused = You have no booking here, and cannot take this place now.

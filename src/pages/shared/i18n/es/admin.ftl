@@ -663,3 +663,5 @@ clear-preview = Ver de quién son las reservas
 clear-nobody = No se cancelaría ninguna reserva.
 kind-place-changed = Puesto reservado modificado
 kind-organiser-email-due = Correo a quien organiza un grupo
+remove-assigned = Está asignado a { $name }, que no recibirá un correo sobre esto.
+clear-started = ya ha empezado y se mantiene; avise usted

@@ -836,3 +836,4 @@ only-admin = Es usted el único administrador. Sin usted, nadie podrá gestionar
 only-admin-add = Nombre antes a otro administrador
 field-email-own = Esta ya es su dirección.
 move-instead = Cambiar a { $desk }
+scan-refused = No tiene una reserva aquí y ahora no puede ocupar este puesto.

@@ -663,3 +663,5 @@ clear-preview = Voir les réservations concernées
 clear-nobody = Aucune réservation ne serait annulée.
 kind-place-changed = Place réservée modifiée
 kind-organiser-email-due = E-mail à l’organisateur d’un groupe
+remove-assigned = Ce poste est attribué à { $name }, qui ne recevra pas d’e-mail à ce sujet.
+clear-started = a commencé et reste ; prévenez la personne vous-même

@@ -839,3 +839,4 @@ only-admin = Vous êtes le seul administrateur. Sans vous, personne ne pourra g�
 only-admin-add = Nommez d’abord un autre administrateur
 field-email-own = C’est déjà votre adresse.
 move-instead = Passer à { $desk }
+scan-refused = Vous n’avez pas de réservation ici et ne pouvez pas prendre cette place maintenant.
