@@ -146,7 +146,8 @@ fn describes(world: &World, email: &Email, booking: &Booking) -> bool {
     !is_removal
         && (is_warned || booking.interval.starts() <= world.now())
         && (booking.hold.is_some()
-            || booking.is_pending() == (property(email, "STATUS") == Some("TENTATIVE")))
+            || (booking.is_pending() || booking.unavailable.0.is_some())
+                == (property(email, "STATUS") == Some("TENTATIVE")))
         && has_time("DTSTART", booking.interval.starts())
         && has_time("DTEND", booking.interval.ends())
         && (is_past && desk.label.as_str().starts_with("F-")

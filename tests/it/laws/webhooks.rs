@@ -11,6 +11,7 @@ use super::{
     Checked, Law,
     world::{World, items, text},
 };
+use crate::api::club::succeeded;
 
 #[derive(Debug, Default)]
 struct Receiver(Mutex<Vec<Value>>);
@@ -60,10 +61,7 @@ pub(super) async fn follow(world: &mut World) -> Checked {
     world
         .log
         .push(format!("{} webhooks are delivered", messages.len()));
-    let all = world
-        .get("operator", "/admin/bookings?limit=200")
-        .await?
-        .body;
+    let all = succeeded(world.get("operator", "/admin/bookings?limit=100").await?);
     for mut shown in items(&all["items"]).iter().cloned() {
         // A booking becomes past by time alone.
         shown["status"] = (shown["status"] == "cancelled").into();
