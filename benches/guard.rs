@@ -336,7 +336,7 @@ fn layout() -> Value {
     let desks: Vec<Value> = (0..DESKS).map(desk).collect();
     let day = json!([["08:00", "22:00"]]);
     json!({
-        "slug": "guard", "name": "Guard", "time_zone": "Europe/Moscow", "slot_minutes": 60, "rules": {"days_ahead": 60},
+        "slug": "guard", "name": "Guard", "time_zone": "Europe/Moscow", "slot_minutes": 60, "rules": {"days_ahead": 90},
         "opening_hours": {"mon": day, "tue": day, "wed": day, "thu": day, "fri": day, "sat": day, "sun": day},
         "halls": [{"name": "Main", "plan": {"width": 400, "height": 200}, "desks": desks}],
     })

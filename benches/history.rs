@@ -76,10 +76,10 @@ async fn run(requests: u32) {
     for bookings in [5_000, 50_000] {
         let member = member_with(&cluster, bookings).await;
         let first = cluster
-            .get(1, "/bookings?order=start&limit=200", &member.token)
+            .get(1, "/bookings?order=start&limit=100", &member.token)
             .await
             .body;
-        let to = first["items"][199]["starts_at"]
+        let to = first["items"][99]["starts_at"]
             .as_str()
             .expect("a time")
             .replace('+', "%2B");

@@ -45,7 +45,7 @@ pub(super) fn lines(ctx: &PageContext, affected: &Affected) -> Vec<String> {
     lines.chain(more).collect()
 }
 
-/// Who has which desk when.
+/// A booking as its holder, desk and time.
 pub(super) fn line(ctx: &PageContext, listed: &Listed) -> String {
     let details = &listed.shown.details;
     let when = ctx.interval(details.booking.interval, &details.time_zone);
