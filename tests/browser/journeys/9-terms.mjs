@@ -1,6 +1,6 @@
 // Terms before the button, the bookings that an edit affects, and input that outlives its session.
 import assert from "node:assert/strict";
-import { ADMIN, api, clean, day, person, pictured, register, signIn, token } from "../lib.mjs";
+import { ADMIN, api, clean, day, person, pictured, register, signIn, token, until } from "../lib.mjs";
 
 const daily = Object.fromEntries(["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map((name) => [name, [["08:00", "20:00"]]]));
 
@@ -42,6 +42,29 @@ export const journeys = {
     assert.match(await page.innerText("main"), /Closed at this time/);
     await pictured(page, "terms-closed");
     clean(page);
+    clean(staff);
+  },
+
+  "sees whose booking an edit of the floor plan affects, and saves it": async () => {
+    await makeSpace("edited", {});
+    const page = await person();
+    await register(page);
+    await pick(page, "edited", 3);
+    await page.locator("#desk-form button").click();
+    await page.waitForURL(/done=booked/);
+
+    const staff = await person();
+    await signIn(staff, ADMIN);
+    await staff.goto("/admin/spaces/edited/halls/Hall");
+    await staff.locator("#canvas .desk", { hasText: "T-1" }).click();
+    await staff.keyboard.press("Delete");
+    await staff.click("[data-act=save]");
+    await staff.locator("#editor-trouble", { hasText: /T-1.*Out of service/ }).waitFor();
+    await pictured(staff, "terms-editor");
+    await staff.click("#editor-confirm");
+    await until(async () => (await staff.innerText("#editor-state")) === "", "it is saved");
+    await page.reload();
+    assert.match(await page.innerText("main"), /Out of service/);
     clean(staff);
   },
 
