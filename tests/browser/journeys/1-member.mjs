@@ -112,7 +112,8 @@ export const journeys = {
     await name.fill("Typed with care");
     await name.evaluate((field) => (field.form.elements.form.value = "another session's"));
     await name.press("Enter");
-    await until(async () => (await page.locator(".note").count()) > 0, "the page says why");
+    await page.locator("#kept-input button").click();
+    await page.waitForURL(/done=name/);
     assert.equal(await name.inputValue(), "Typed with care");
   },
 

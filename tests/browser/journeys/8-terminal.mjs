@@ -8,9 +8,8 @@ import { api, node, somebody, token, withinTheHour } from "../lib.mjs";
 
 export const journeys = {
   async "a desk is booked with curl and a cookie jar, as the manual says"() {
-    const manual = readFileSync(new URL("../../../docs/guide/members.md", import.meta.url), "utf8");
-    const section = manual.split("\n## Without JavaScript")[1];
-    const script = section.match(/```sh\n([\s\S]*?)```/)[1];
+    const manual = readFileSync(new URL("../../../docs/api/forms.md", import.meta.url), "utf8");
+    const script = manual.match(/```sh\n([\s\S]*?)```/)[1];
     const account = await somebody();
     const folder = mkdtempSync(join(tmpdir(), "mesto-curl-"));
     await withinTheHour();

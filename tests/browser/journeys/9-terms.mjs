@@ -61,7 +61,7 @@ export const journeys = {
     await staff.click("[data-act=save]");
     await staff.locator("#editor-trouble", { hasText: /T-1.*Out of service/ }).waitFor();
     await pictured(staff, "terms-editor");
-    await staff.click("#editor-confirm");
+    await staff.click("#editor-confirm button");
     await until(async () => (await staff.innerText("#editor-state")) === "", "it is saved");
     await page.reload();
     assert.match(await page.innerText("main"), /Out of service/);
