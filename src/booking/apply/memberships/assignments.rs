@@ -48,7 +48,7 @@ impl Entry<'_> {
         Ok(Outcome::Desks(vec![id]))
     }
 
-    /// Gives a desk another owner, or none. The releases of the old owner end.
+    /// Gives a desk another owner, or none. The releases of the old owner end, until that owner returns.
     pub(super) fn set_owner(&mut self, desk: Desk, owner: Option<UserId>) {
         if desk.owner() == owner {
             return;
@@ -66,6 +66,15 @@ impl Entry<'_> {
         let freed = from_now_on.map(|interval| (desk.space, id, interval));
         self.promotion.freed.extend(freed);
         let releases = self.swap_releases(&desk, owner);
+        if let Some(user) = owner {
+            for &interval in &releases {
+                self.note(Identity::DeskReleased {
+                    user,
+                    desk: id,
+                    interval,
+                });
+            }
+        }
         self.save_assignment(desk, owner.map(|owner| Assignment { owner, releases }));
     }
 
