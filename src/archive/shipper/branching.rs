@@ -165,6 +165,8 @@ impl Shipper {
         let mut inventory = Inventory::load(&data_dir, &self.place);
         inventory.clear();
         (self.view, self.archive, self.damage) = (View::new(inventory), None, None);
+        // The end of the folder before would make the new one look up to date.
+        self.set_end_from_view();
         Ok(())
     }
 }
