@@ -213,11 +213,11 @@ impl Entry<'_> {
         let booking = keys::BOOKING.get(self.store, BookingId::from_number(timer.id));
         let mut booking = booking.expect("a timer names a booking that exists");
         let rules = self.rules_of(&booking);
-        if rules.check_in.is_none() {
-            return;
-        }
         if booking.unavailable.0.is_some() {
             self.cancel(booking);
+            return;
+        }
+        if rules.check_in.is_none() {
             return;
         }
         if self.was_down_at(timer.due) {

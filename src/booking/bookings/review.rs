@@ -19,13 +19,15 @@ pub const MAX_STEP_FINDINGS: usize = 50;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Unavailable {
     OutOfService,
-    /// For some or all of its time.
     Closed,
+    /// Closed for only some of its time.
+    PartlyClosed,
 }
 
 named! { Unavailable:
     Unavailable::OutOfService => "out_of_service",
     Unavailable::Closed => "closed",
+    Unavailable::PartlyClosed => "partly_closed",
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

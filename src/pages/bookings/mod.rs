@@ -310,7 +310,7 @@ fn promoted_after(ctx: &PageContext, caller: &Caller, placed: &[BookingWithPlace
 pub(crate) const fn unavailable_id(why: Unavailable) -> &'static str {
     match why {
         Unavailable::OutOfService => "unavailable-out-of-service",
-        Unavailable::Closed => "unavailable-closed",
+        Unavailable::Closed | Unavailable::PartlyClosed => "unavailable-closed",
     }
 }
 

@@ -121,7 +121,13 @@ fn next_step(store: &dyn Store, now: Instant, from: Progress) -> Option<Step> {
             let desk = query::desk(store, booking.desk)?;
             let schedule = desk.zone.and_then(|it| zones.get(&it)).unwrap_or(&common);
             let unavailable = if desk.active {
-                is_closed(schedule, &booking, now).then_some(Unavailable::Closed)
+                is_closed(schedule, &booking, now).then(|| {
+                    if schedule.is_open_within(booking.interval) {
+                        Unavailable::PartlyClosed
+                    } else {
+                        Unavailable::Closed
+                    }
+                })
             } else {
                 Some(Unavailable::OutOfService)
             };

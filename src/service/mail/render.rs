@@ -53,7 +53,9 @@ impl BookingEmail {
             Row::Unavailable(Unavailable::OutOfService) => {
                 ("row-note", texts.get("note-out-of-service"))
             }
-            Row::Unavailable(Unavailable::Closed) => ("row-note", texts.get("note-closed")),
+            Row::Unavailable(Unavailable::Closed | Unavailable::PartlyClosed) => {
+                ("row-note", texts.get("note-closed"))
+            }
             Row::Organiser(text) => ("row-organiser", text.as_str().to_owned()),
             Row::Desk => ("row-desk", desk.clone()),
             Row::Hall => ("row-hall", place.hall.clone()),

@@ -222,6 +222,18 @@ impl<'a> Schedule<'a> {
         reached >= interval.ends()
     }
 
+    /// Whether the space is open for any part of an interval.
+    pub(crate) fn is_open_within(&self, interval: Interval) -> bool {
+        let first = self.date_of(interval.starts()).into_iter();
+        let dates = first.flat_map(|first| self.dates_from(first, interval.ends()));
+        dates.filter(|date| !self.is_closure(*date)).any(|date| {
+            let openings = self.openings(date).iter();
+            openings
+                .filter_map(|opening| self.span(date, *opening))
+                .any(|span| span.overlaps(interval))
+        })
+    }
+
     /// The end of the slot that starts at an instant. If none does, where a slot of the usual length would end.
     #[must_use]
     pub fn slot_end(&self, starts_at: Instant) -> Instant {

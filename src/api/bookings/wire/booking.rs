@@ -168,7 +168,7 @@ pub struct BookingBody {
     pub hold: Option<HoldBody>,
     /// `pending`, `approved` or `declined`, also for a request that has expired; `null` if it needs no approval or was withdrawn.
     pub approval: Option<String>,
-    /// `out_of_service` or `closed`, if staff have changed its desk or the opening hours so that it cannot be used; else left out.
+    /// `out_of_service`, `closed` or `partly_closed`, if staff have changed its desk or the opening hours so that it cannot be used; else left out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unavailable: Option<String>,
     /// The answers to the desk's questions, by key.

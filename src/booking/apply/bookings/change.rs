@@ -176,6 +176,7 @@ impl Entry<'_> {
         // A booking that only shrinks is excused from the rules that would tell whether it can be used.
         if only_shrinks && old.unavailable.0.is_some() {
             new.unavailable = old.unavailable;
+            new.check_in = new.check_in.or(old.check_in.map(|_| interval));
             new.extend_check_in();
             self.begin_review(old.space);
         }

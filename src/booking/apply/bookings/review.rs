@@ -85,10 +85,19 @@ impl Entry<'_> {
             self.cancel(booking);
             return;
         }
+        if booking.unavailable.0.is_some() {
+            self.restore_check_in(&mut booking);
+        }
+        // A place that cannot be used at all is charged only to a user who checks in, also where nobody else has to.
+        if unavailable.is_some_and(|it| it != Unavailable::PartlyClosed)
+            && booking.interval.starts() > self.now()
+            && booking.checked_in_at.is_none()
+            && !booking.is_pending()
+        {
+            booking.check_in = booking.check_in.or(Some(booking.interval));
+        }
         if unavailable.is_some() {
             booking.extend_check_in();
-        } else if booking.unavailable.0.is_some() {
-            self.restore_check_in(&mut booking);
         }
         booking.unavailable = Added(unavailable);
         self.commit(&mut booking);

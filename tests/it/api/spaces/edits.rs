@@ -71,7 +71,7 @@ async fn nobody_is_a_no_show_or_bound_by_the_deadline_while_the_space_is_closed(
     let shown = club.booking("boris", &late).await;
     assert_eq!(
         (&shown["status"], &shown["unavailable"]),
-        (&json!("active"), &json!("closed"))
+        (&json!("active"), &json!("partly_closed"))
     );
     let moved = succeeded(club.try_move("anna", &closed, "03-05", (11, 12)).await);
     assert!(
@@ -189,4 +189,26 @@ async fn an_unavailable_booking_without_a_check_in_costs_nothing_and_an_undone_e
     club.go_to("03-04", 18).await;
     assert_eq!(club.booking("anna", &booking).await["status"], "cancelled");
     assert_eq!(club.balances("anna", "03").await, "plan 0/0");
+}
+
+#[tokio::test]
+async fn without_check_in_a_closed_day_costs_nothing_and_a_shorter_day_is_charged() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[with_overage(hours(0, "desk"))]).await;
+    let mut bookings = Vec::new();
+    for date in ["03-03", "03-04", "03-05"] {
+        bookings.push(club.book("anna", &club.desk, date, (9, 17)).await);
+    }
+    club.open_daily("08:00", "16:00").await;
+    for dates in [["2026-03-04", "2026-03-05"], ["2026-03-04", "2026-03-20"]] {
+        let closures = dates.map(|date| json!({"date": date}));
+        club.change("spaces/berlin", json!({"closures": closures}))
+            .await;
+    }
+    succeeded(club.try_move("anna", &bookings[1], "03-04", (9, 12)).await);
+    club.go_to("03-06", 0).await;
+    for (booking, status) in bookings.iter().zip(["past", "cancelled", "past"]) {
+        assert_eq!(club.booking("anna", booking).await["status"], status);
+    }
+    assert_eq!(club.balances("anna", "03").await, "plan 0/0+16");
 }
