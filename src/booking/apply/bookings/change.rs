@@ -8,6 +8,7 @@ use crate::{
         booking::Booking,
         info::BookingInfo,
         judge::{Admitted, check_coherent, only_shrinks},
+        review::Unavailable,
     },
     command::{Actor, MoveTo, Placement},
     format::{self, Added},
@@ -173,11 +174,21 @@ impl Entry<'_> {
             }
             self.keep_check_in(&old, &mut new);
         }
-        // A booking that only shrinks is excused from the rules that would tell whether it can be used.
-        if only_shrinks && old.unavailable.0.is_some() {
-            new.unavailable = old.unavailable;
-            new.check_in = new.check_in.or(old.check_in.map(|_| interval));
-            new.extend_check_in();
+        if new.kind() != old.kind() {
+            new.waived_minutes = Added(None);
+        }
+        // The time that a booking keeps is excused from the rules that would tell whether it can be used.
+        if old.unavailable.0.is_some() && old.desk == desk && old.interval.overlaps(interval) {
+            let only_grows = interval.covers(old.interval);
+            if only_shrinks {
+                new.unavailable = old.unavailable;
+                new.check_in = new.check_in.or(old.check_in.map(|_| interval));
+            } else if only_grows {
+                new.unavailable = Added(Some(Unavailable::PartlyClosed));
+            }
+            if new.unavailable.0.is_some() {
+                new.extend_check_in();
+            }
             self.begin_review(old.space);
         }
         if admitted.needs_approval && !old.is_pending() {
