@@ -33,6 +33,7 @@ use crate::{
     mail::MailCommand,
     meetings::question::Answer,
     memberships::MembershipCommand,
+    memberships::terms::Timing,
     rotation::RotationCommand,
     secret::{KeySecret, PasswordHash, Seed, TokenHash},
     spaces::{
@@ -68,6 +69,8 @@ pub struct Envelope {
     /// The current month, with a command that [changes terms](Command::changes_terms): the latest that has begun in any space. Earlier
     /// months keep their terms. Without it, the month in UTC counts.
     pub month: Added<8, crate::statistics::Month>,
+    /// With a command that [needs a date](Command::needs_date).
+    pub timing: Added<9, Timing>,
     /// The source of the secrets that the caller is shown, if a retry must show them again. The draw of the attempt that is decided
     /// is stored with the reply, and returned to every other attempt.
     #[serde(skip)]
@@ -122,6 +125,16 @@ impl Command {
         )
     }
 
+    /// Whether the statement may show the date on which it was decided.
+    #[must_use]
+    pub fn needs_date(&self) -> bool {
+        self.changes_terms()
+            || matches!(
+                self,
+                Command::RegisterUser { .. } | Command::Remove { .. } | Command::Statement { .. }
+            )
+    }
+
     /// Whether any envelope with this command can be [read](Envelope::is_readable).
     #[must_use]
     pub fn fits(&self) -> bool {
@@ -134,6 +147,7 @@ impl Command {
                 self.changes_terms()
                     .then_some(crate::statistics::Month::LAST),
             ),
+            timing: Added(self.needs_date().then(Timing::longest)),
             draw: None,
         };
         Envelope::is_readable(&envelope.encode())
@@ -701,6 +715,11 @@ pub enum Command {
     },
     /// Adds some bookings from before format 9 to their users' [history](crate::query::history). System only.
     IndexHistory { since: Since<9> },
+    /// Closing months, waivers, and the bookings that only staff can make.
+    Statement {
+        since: Since<9>,
+        command: crate::statements::StatementCommand,
+    },
 }
 
 /// The destination of a move: see [`Command::MoveBooking`].

@@ -35,6 +35,7 @@
 //! | 8 | monthly series, and changes of a series; approval, questions, attendees, visitors, public requests and devices |
 //! | 9 | members call each other back, and an archive's segments name their hashes |
 //! | 9 | emailed invitations to register; the mark of a booking whose place is unavailable; webhooks for every change |
+//! | 9 | stored sales, closed months, waivers, recorded visits, the next team, and names for invoices |
 
 use std::cell::Cell;
 
@@ -75,6 +76,8 @@ pub mod since {
     pub const BLOCK_NOTICES: u32 = 9;
     /// Webhooks for every change.
     pub const EVERY_CHANGE: u32 = 9;
+    /// Closed months, waivers, and terms that begin with the next month.
+    pub const STATEMENTS: u32 = 9;
 }
 
 macro_rules! gates {
@@ -179,6 +182,10 @@ gates! {
     /// Whether erased details are an event, a ping or a new URL ends a webhook's wait, a new filter reaches no old event,
     /// and a replay from an index drops the single ones that wait.
     reports_every_change = 9;
+    /// Whether sales are stored for the [statement](crate::statements), and its sums outlive anonymising and erasure.
+    stores_sales = 9;
+    /// Whether charging tells past dates from later ones, counts a no-show that is booked again once, and can be undone.
+    charges_by_date = 9;
 }
 
 thread_local! {

@@ -161,6 +161,11 @@ id!(
     "pas_"
 );
 id!(
+    /// An outside customer, with the number of their first booking: `cus_…`.
+    CustomerId,
+    "cus_"
+);
+id!(
     /// A visitor without a desk: `vis_…`.
     VisitorId,
     "vis_"

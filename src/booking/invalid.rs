@@ -165,6 +165,12 @@ pub enum Invalid {
     ExpectedAt,
     #[error("a device has at most 64 desks, all of its space")]
     DeviceDesks,
+    #[error("a next team begins on the first of a month that has not begun")]
+    NextTeamFrom,
+    #[error("names are kept for invoices for 0 to 3650 days")]
+    InvoiceNames,
+    #[error("a visit can be recorded once it has begun; make a booking for a later time")]
+    VisitAhead,
 }
 
 impl Invalid {
@@ -207,6 +213,9 @@ impl Invalid {
             Invalid::PassExpiry => "expires_on",
             Invalid::ManagerWithoutTeam => "manages_team",
             Invalid::NextPlanFrom => "next_plan",
+            Invalid::NextTeamFrom => "next_team",
+            Invalid::InvoiceNames => "invoice_names_days",
+            Invalid::VisitAhead => "starts_at",
             Invalid::Questions | Invalid::QuestionOptions | Invalid::QuestionText => "questions",
             Invalid::Attendees | Invalid::AttendeesOutsideRoom => "attendees",
             Invalid::ExpectedAt => "expected_at",

@@ -63,12 +63,13 @@ mod scratch_store;
 pub mod secret;
 pub mod settings;
 pub mod spaces;
+pub mod statements;
 pub mod statistics;
 mod store;
 pub mod text;
 pub mod webhooks;
 
-pub use apply::{Preview, apply, preview, read_after};
+pub use apply::{Preview, apply, preview, preview_terms, read_after};
 pub use command::{Actor, Command, DedupKey, Envelope, Fingerprint, Placement};
 pub use instant::{Instant, Interval, UtcDay};
 pub use keys::mark;

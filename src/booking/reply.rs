@@ -472,6 +472,8 @@ pub enum Refusal {
     NotPending,
     #[error("the room holds {capacity} people, the organiser included")]
     OverCapacity { capacity: u16 },
+    #[error("the month has not ended in every space")]
+    MonthNotEnded,
 }
 
 impl Refusal {
@@ -536,6 +538,7 @@ impl Refusal {
             Refusal::ApprovalPending => "approval_pending",
             Refusal::NotPending => "not_pending",
             Refusal::OverCapacity { .. } => "over_capacity",
+            Refusal::MonthNotEnded => "month_not_ended",
             Refusal::TeamNameTaken => "team_name_taken",
             Refusal::TeamInUse { .. } => "team_in_use",
             Refusal::AlreadyInTeam => "already_in_team",

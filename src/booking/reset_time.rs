@@ -8,14 +8,16 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::{
+    Stamp,
     accounts::{
         account::{Session, User, UserStatus},
         invite::Invite,
         sso::LinkedIdentity,
         token::{ApiToken, OneTimeToken},
     },
+    format::since,
     ids::UserId,
-    instant::Instant,
+    instant::{DAY_MS, Instant},
     keys::{
         self,
         anonymization::Progress,
@@ -24,10 +26,14 @@ use crate::{
     mail::FailedEmail,
     memberships::{
         month::booked_from,
-        settlement::{Cause, settle},
+        settlement::{Cause, Occasion, settle},
         team::{TEAM_INVITATION_TTL_MS, TeamInvitation},
     },
-    spaces::former,
+    spaces::{calendar::LocalDate, former},
+    statements::{
+        closed,
+        sales::{AssignedDesk, Period, SoldPass},
+    },
     statistics::Month,
     store::{Order, Store, StoreMut},
     webhooks::Webhook,
@@ -74,8 +80,48 @@ pub fn reset_time(store: &mut dyn StoreMut, now: Instant) {
         },
     );
     reset_former_layouts(store, now);
+    reset_statements(store, now);
     reset_memberships(store, now);
     resume_pending_work(store, now);
+}
+
+/// A month that was closed at the wrong time is open again, and what was sold at the wrong time was sold today.
+fn reset_statements(store: &mut dyn StoreMut, now: Instant) {
+    let Some(today) = LocalDate::from_days(now.day().number()) else {
+        return;
+    };
+    let (month, latest) = (Month::of(today), today.plus_days(1).unwrap_or(today));
+    closed::reopen_from(store, Month::in_utc_at(now.plus_ms(DAY_MS)));
+    let bring_back =
+        |date: &mut Option<LocalDate>| *date = date.map(|it| if it > latest { today } else { it });
+    let reset_period = |it: &mut Period| {
+        bring_back(&mut it.from);
+        bring_back(&mut it.until);
+        it.first = it.from.map_or(it.first.min(month), Month::of);
+    };
+    update(store, keys::USER.kind, |it: &mut User| {
+        bring_back(&mut it.joined_on.0);
+    });
+    update(store, keys::TEAM_PERIOD.kind, |it: &mut Option<Period>| {
+        it.iter_mut().for_each(reset_period);
+    });
+    update(store, keys::ASSIGNED_DESK.kind, |it: &mut AssignedDesk| {
+        reset_period(&mut it.period);
+    });
+    for SoldPass { pass, date } in keys::SOLD_PASS
+        .all(store)
+        .into_iter()
+        .filter(|it| it.date > latest)
+    {
+        keys::PASS_OF_MONTH.remove(store, ((Month::of(date), pass.user), pass.id));
+        keys::PASS_OF_MONTH.insert(store, ((month, pass.user), pass.id));
+        keys::SOLD_PASS.put(store, (pass.user, pass.id), &SoldPass { pass, date: today });
+    }
+    for kind in [keys::RECENT_CHANGES.kind, keys::SAVED_DAY.kind] {
+        for (key, _) in store.scan(&[kind], &keys::after(&[kind]), Order::Ascending, usize::MAX) {
+            store.delete(&key);
+        }
+    }
 }
 
 /// A change of terms that was made at the wrong time holds from the current month on.
@@ -121,10 +167,24 @@ fn reset_memberships(store: &mut dyn StoreMut, now: Instant) {
             it.expires_at = it.expires_at.min(now.plus_ms(TEAM_INVITATION_TTL_MS));
         },
     );
+    // The state says which decisions hold: only a later format has stored any of its sales.
+    let format = keys::SALES_PROGRESS
+        .get(store)
+        .map_or(since::ALLOWANCES, |_| since::STATEMENTS);
+    let stamp = Stamp {
+        index: 0,
+        now,
+        format,
+    };
+    let occasion = Occasion {
+        stamp,
+        cause: Cause::NewTerms,
+        saved: &[],
+    };
     let has_terms = |user: &User| user.status != UserStatus::Erased;
     for user in keys::USER.all(store).into_iter().filter(has_terms) {
         for month in booked_from(store, user.id, month) {
-            settle(store, (user.id, month), Cause::NewTerms, &|_| {});
+            settle(store, (user.id, month), occasion, &|_| {});
         }
     }
 }
@@ -145,6 +205,8 @@ fn resume_pending_work(store: &mut dyn StoreMut, now: Instant) {
                 | TimerKind::Anonymize
                 | TimerKind::ImageExpires
                 | TimerKind::EraseAddress
+                | TimerKind::InvoiceNamesExpire
+                | TimerKind::CustomerExpires
         ) && timer.due > now
     };
     for timer in keys::timer::all(store).into_iter().filter(is_late) {

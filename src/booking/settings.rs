@@ -7,6 +7,7 @@ use crate::{
     format::Added,
     ids::MembershipPlanId,
     reply::Invalid,
+    statistics::Month,
     text::{Email, MailDomain},
 };
 use serde::{Deserialize, Serialize};
@@ -20,6 +21,9 @@ pub const DEFAULT_GUEST_RETENTION_DAYS: u16 = 30;
 pub const GUEST_RETENTION_DAYS: RangeInclusive<u16> = 1..=365;
 /// After how many days past bookings can be made anonymous. Monthly limits count a user's bookings, so it is more than a month.
 pub const ANONYMIZE_AFTER_DAYS: RangeInclusive<u16> = 32..=3_650;
+pub const INVOICE_NAMES_DAYS: RangeInclusive<u16> = 0..=3_650;
+/// The value of a new cluster.
+pub const USUAL_INVOICE_NAMES_DAYS: u16 = 60;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
@@ -40,6 +44,10 @@ pub struct Settings {
     pub front_desk_sees_members: Added<8, ()>,
     /// The plan of every user who has none.
     pub default_plan: Added<8, MembershipPlanId>,
+    /// Set if the default plan was changed ahead: the last month of the one before it.
+    pub former_default_plan: Added<9, (Month, Option<MembershipPlanId>)>,
+    /// How many days after a month's end its lines keep the names of erased payers. Unset after an upgrade, which counts as 0.
+    pub invoice_names_days: Added<9, u16>,
 }
 
 /// A change of how long personal data is kept. A `None` leaves its setting unchanged.
@@ -48,6 +56,7 @@ pub struct RetentionChange {
     pub guest_retention_days: Option<u16>,
     /// `Some(None)` turns it off.
     pub anonymize_after_days: Option<Option<u16>>,
+    pub invoice_names_days: Added<9, u16>,
 }
 
 /// The registration policy. An invitation admits its holder under every policy, and administrators and the operator may always
@@ -74,6 +83,8 @@ impl Default for Settings {
             anonymize_after_days: Added(None),
             front_desk_sees_members: Added(None),
             default_plan: Added(None),
+            former_default_plan: Added(None),
+            invoice_names_days: Added(None),
         }
     }
 }
@@ -89,11 +100,23 @@ impl RetentionChange {
         if is_outside(self.anonymize_after_days.flatten(), ANONYMIZE_AFTER_DAYS) {
             return Err(Invalid::AnonymizeAfter);
         }
+        if is_outside(self.invoice_names_days.0, INVOICE_NAMES_DAYS) {
+            return Err(Invalid::InvoiceNames);
+        }
         Ok(())
     }
 }
 
 impl Settings {
+    /// The default plan in the current month or a later one.
+    #[must_use]
+    pub fn default_plan_in(&self, month: Month) -> Option<MembershipPlanId> {
+        match self.former_default_plan.0 {
+            Some((last, former)) if month <= last => former,
+            _ => self.default_plan.0,
+        }
+    }
+
     #[must_use]
     pub fn guest_retention_days(&self) -> u16 {
         self.guest_retention_days

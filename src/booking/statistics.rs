@@ -42,9 +42,7 @@ impl Month {
     /// The month that it is in UTC.
     #[must_use]
     pub fn in_utc_at(moment: Instant) -> Month {
-        let epoch = LocalDate::new(1970, 1, 1).ok();
-        let date = epoch.and_then(|it| it.plus_days(moment.day().number()));
-        date.map_or(Month::LAST, Month::of)
+        LocalDate::from_days(moment.day().number()).map_or(Month::LAST, Month::of)
     }
 
     /// Months since January 1970.

@@ -38,7 +38,7 @@ pub const MAX_REDELIVERIES: usize = 16;
 pub const MAX_URL_BYTES: usize = 512;
 
 /// The event kinds that a webhook can subscribe to. New ones go to the end: their positions are stored.
-const KINDS: [&str; 62] = [
+const KINDS: [&str; 63] = [
     "booked",
     "moved",
     "cancelled",
@@ -101,6 +101,7 @@ const KINDS: [&str; 62] = [
     "desk_taken_back",
     "settings_changed",
     "branding_changed",
+    "month_closed",
 ];
 
 /// A non-empty set of event kinds that a webhook can subscribe to.

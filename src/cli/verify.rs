@@ -137,6 +137,7 @@ mod tests {
             };
             let envelope = Envelope {
                 month: Default::default(),
+                timing: Default::default(),
                 dedup: DedupKey::Node([index; 16]),
                 fingerprint: Fingerprint::of(&[]),
                 actor: Actor::Operator,

@@ -56,6 +56,7 @@ async fn invite(service: &Service) -> Result<Option<String>, Failure> {
     }
     // An attempt whose outcome is unknown may leave an invitation whose token nobody has.
     let write = Write {
+        terms_start: Default::default(),
         context: Context::new("first-administrator"),
         key: None,
         fingerprint: Fingerprint::of(&[b"first administrator"]),

@@ -5,11 +5,13 @@ use crate::{
     format::Added,
     ids::{KeyId, MembershipPlanId, ProviderId, SessionId, SpaceId, UserId},
     instant::Instant,
+    memberships::terms::NextTeam,
     memberships::{
         team::TeamMembership,
         terms::{MembershipChange, NextPlan},
     },
     secret::{KeySecret, PasswordHash, TokenHash},
+    spaces::calendar::LocalDate,
     text::{ClientLabel, DisplayName, Email, Phone, StaffNote},
 };
 use serde::{Deserialize, Serialize};
@@ -76,6 +78,9 @@ pub struct User {
     pub note: Added<8, StaffNote>,
     pub next_plan: Added<8, NextPlan>,
     pub team: Added<8, TeamMembership>,
+    pub next_team: Added<9, NextTeam>,
+    /// The local date of [`Self::created_at`].
+    pub joined_on: Added<9, LocalDate>,
 }
 
 /// An administrator's change of an account's details; a `None` leaves its field unchanged.

@@ -220,6 +220,16 @@ pub enum Identity {
         user: UserId,
         pass: PassId,
     },
+    /// A change of team was entered for a later month. Without a month, it was withdrawn.
+    NextTeamSet {
+        user: UserId,
+        team: Option<TeamId>,
+        from: Option<Month>,
+    },
+    /// A month was closed, with all earlier ones.
+    MonthClosed {
+        month: Month,
+    },
 }
 
 named! { Identity:
@@ -235,6 +245,8 @@ named! { Identity:
     Identity::PlanDeleted { .. } => "plan_deleted",
     Identity::PlanSet { .. } => "plan_set",
     Identity::NextPlanSet { .. } => "next_plan_set",
+    Identity::NextTeamSet { .. } => "next_team_set",
+    Identity::MonthClosed { .. } => "month_closed",
     Identity::TeamSaved { .. } => "team_saved",
     Identity::TeamDeleted { .. } => "team_deleted",
     Identity::TeamSet { .. } => "team_set",
@@ -294,6 +306,7 @@ impl Identity {
             | Identity::PlanSet { user, .. }
             | Identity::NextPlanSet { user, .. }
             | Identity::TeamSet { user, .. }
+            | Identity::NextTeamSet { user, .. }
             | Identity::PassGiven { user, .. }
             | Identity::PassRemoved { user, .. }
             | Identity::DeskAssigned { user, .. }
@@ -318,6 +331,7 @@ impl Identity {
             | Identity::Erased { user } => Some(user),
             Identity::SettingsChanged { .. }
             | Identity::ConfigChanged { .. }
+            | Identity::MonthClosed { .. }
             | Identity::InviteMade { .. }
             | Identity::PlanSaved { .. }
             | Identity::PlanDeleted { .. }

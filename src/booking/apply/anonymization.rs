@@ -2,11 +2,12 @@
 //!
 //! Once a day a pass goes through the bookings in order of creation, from the oldest that is not anonymous to the first that is too
 //! new. It takes one short step a second, so no command waits for it. An anonymous booking keeps its desk and its times, which is all
-//! that statistics count. The ledger still says which account made or cancelled a booking.
+//! that statistics count, and its month keeps its [sums](crate::memberships::anonymous). The ledger still says which account made or cancelled a booking.
 
 use super::Entry;
 use crate::{
     bookings::booking::Booking,
+    format,
     ids::{BookingId, UserId},
     instant::DAY_MS,
     keys::{
@@ -14,6 +15,7 @@ use crate::{
         anonymization::Progress,
         timer::{Timer, TimerKind},
     },
+    query,
 };
 
 /// The number of bookings that one step examines.
@@ -44,6 +46,13 @@ impl Entry<'_> {
         let Progress {
             mut done, mut seen, ..
         } = progress;
+        // Until then, a booking that becomes anonymous could not be told from those that format 8 left.
+        if format::stores_sales(self.stamp.format) && !query::is_history_indexed(self.store) {
+            self.index_some_history();
+            if !query::is_history_indexed(self.store) {
+                return self.continue_anonymization(STEP_PAUSE_MS, done, seen);
+            }
+        }
         let cutoff = self.now().minus_ms(u64::from(days) * DAY_MS);
         let mut bookings = keys::BOOKING.list(self.store, Some(seen), STEP_BOOKINGS);
         bookings.truncate(

@@ -54,6 +54,7 @@ impl Entry<'_> {
             keys::BOOKING_BY_REQUEST.delete(self.store, token);
         }
         keys::booking_info::put(self.store, booking, &BookingInfo::default());
+        self.forget_customer_of(booking);
     }
 
     /// A booking that a key or a timer names.

@@ -80,7 +80,7 @@ impl Entry<'_> {
         Ok(Outcome::Booking(self.mark_checked_in(booking)))
     }
 
-    pub(super) fn mark_checked_in(&mut self, mut booking: Booking) -> Booking {
+    pub(in crate::apply) fn mark_checked_in(&mut self, mut booking: Booking) -> Booking {
         if let Some(hold) = booking.hold.take() {
             self.confirm_hold_implicitly(hold, booking.id);
         }

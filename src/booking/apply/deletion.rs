@@ -121,6 +121,7 @@ impl Entry<'_> {
         }
         if let Some(user) = desk.owner() {
             keys::DESK_OF_OWNER.remove(self.store, (user, desk.id));
+            self.end_assignment(user, desk, false);
             self.note(Identity::DeskUnassigned {
                 user,
                 desk: desk.id,

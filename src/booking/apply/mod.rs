@@ -44,6 +44,7 @@ mod reminders;
 mod removal;
 mod running;
 mod settings;
+mod statements;
 mod statistics;
 mod timers;
 mod undo;
@@ -57,11 +58,11 @@ use crate::{
     authorization::{self, Authority},
     codec,
     command::{Actor, Command, Envelope},
-    ids::{BookingId, SpaceId, TeamId, UserId},
+    ids::{BookingId, SpaceId, UserId},
     instant::Instant,
     keys,
     ledger::Head,
-    memberships::settlement::Cause,
+    memberships::{settlement::Cause, terms::Timing},
     reply::{Outcome, Refusal, Reply},
     scratch_store::ScratchStore,
     statistics::Month,
@@ -69,8 +70,8 @@ use crate::{
 };
 use accounts::Opening;
 use bookings::{Destination, Patch};
-use keys::answer::Answer;
-pub use preview::{Preview, preview, read_after};
+use keys::{answer::Answer, pending_work::Refund};
+pub use preview::{Preview, preview, preview_terms, read_after};
 use waitlist_promotion::Promotion;
 
 /// Housekeeping is done by every entry whose index is a multiple of this.
@@ -122,10 +123,11 @@ struct Entry<'a> {
     promotion: Promotion,
     /// See [`Envelope::month`].
     proposed_month: Option<Month>,
+    timing: Option<Timing>,
     /// The months of members whose charges are out of date, in the order in which they are to be settled.
     unsettled: Vec<((UserId, Month), Cause)>,
     /// The teams that have got some of a month's allowance back, which their other members may use.
-    refunded: Vec<(TeamId, Month)>,
+    refunded: Vec<Refund>,
     /// The bookings that have become pending, and that staff are still to be told of.
     requests: Vec<BookingId>,
 }
@@ -141,6 +143,7 @@ impl<'a> Entry<'a> {
             head,
             promotion: Promotion::default(),
             proposed_month: None,
+            timing: None,
             unsettled: Vec::new(),
             refunded: Vec::new(),
             requests: Vec::new(),
@@ -167,6 +170,7 @@ impl<'a> Entry<'a> {
             stamp: _,
             actor: _,
             proposed_month: _,
+            timing: _,
             next_ordinal: self.next_ordinal,
             next_event: self.next_event,
             head: self.head,
@@ -192,6 +196,7 @@ impl<'a> Entry<'a> {
             actor,
             command,
             month,
+            timing,
             draw,
         } = envelope;
         if let Some(answer) = keys::answer::get(self.store, dedup, self.stamp.now) {
@@ -199,7 +204,7 @@ impl<'a> Entry<'a> {
         }
         let index = self.stamp.index;
         self.actor = actor;
-        self.proposed_month = month.0;
+        (self.proposed_month, self.timing) = (month.0, timing.0);
         let is_empty = matches!(command, Command::Noop);
         let mut result = match caught_up {
             Err(refusal) if !is_empty => Err(refusal),
@@ -454,7 +459,8 @@ impl<'a> Entry<'a> {
                 details,
                 expected_version,
             } => {
-                let details = details.0.unwrap_or_default();
+                let (mut plan, mut details) = (plan, details.0.unwrap_or_default());
+                self.postpone_if_asked(user, &mut plan.0, &mut details.membership);
                 self.check_details(user, role, &details, expected_version)?;
                 self.change_user(user, role, disabled, plan.0, expected_version)?;
                 Ok(Outcome::User(self.change_details(user, details)))
@@ -528,7 +534,12 @@ impl<'a> Entry<'a> {
             Command::UndoCheckIn { booking, .. } => self.undo_check_in(booking),
             Command::UndoBooking { booking, .. } => self.undo_booking(booking),
             Command::ReviewBookings { step, .. } => self.take_review_step(&step),
-            Command::IndexHistory { .. } => self.index_some_history(),
+            Command::IndexHistory { .. } => {
+                self.require_system()?;
+                self.index_some_history();
+                Ok(Outcome::Done)
+            }
+            Command::Statement { command, .. } => self.decide_statement(command),
         }
     }
 }

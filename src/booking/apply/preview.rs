@@ -1,6 +1,6 @@
 //! Previews: the effects of a command, without deciding it.
 
-use super::Entry;
+use super::{Entry, Promotion};
 use crate::{
     Stamp, View,
     authorization::managed_team,
@@ -15,9 +15,11 @@ use crate::{
         balance::{self, Use},
         charges::{Source, quantities},
         month::Booked,
+        terms::Timing,
     },
     reply::Outcome,
     scratch_store::ScratchStore,
+    statistics::Month,
     store::Store,
 };
 use std::collections::BTreeSet;
@@ -47,6 +49,41 @@ pub fn read_after<T>(
 ) -> Option<T> {
     on_scratch(view, index, actor, |entry, _| {
         entry.decide(command).ok().map(|_| read(entry.store))
+    })
+}
+
+/// How many entries' worth of settling a preview of new terms does. That covers about a thousand members.
+const MAX_TERMS_STEPS: usize = 8;
+
+/// Reads the state that commands which change terms would leave. `read` also learns whether all members are settled in it.
+/// A command that would be refused does nothing.
+pub fn preview_terms<T>(
+    view: View<'_>,
+    index: u64,
+    actor: Actor,
+    timing: Timing,
+    commands: Vec<Command>,
+    read: impl FnOnce(View<'_>, bool) -> T,
+) -> T {
+    on_scratch(view, index, actor, |entry, _| {
+        (entry.proposed_month, entry.timing) = (Some(Month::of(timing.today)), Some(timing));
+        let mut steps = 0..MAX_TERMS_STEPS;
+        let mut is_complete = true;
+        for command in commands {
+            if is_complete && entry.decide(command).is_ok() {
+                entry.settle_marked();
+            }
+            loop {
+                entry.stamp.index += 1;
+                (entry.promotion, entry.next_ordinal, entry.next_event) =
+                    (Promotion::default(), 0, 0);
+                is_complete = entry.fire_due().is_ok();
+                if is_complete || steps.next().is_none() {
+                    break;
+                }
+            }
+        }
+        read(entry.view(), is_complete)
     })
 }
 

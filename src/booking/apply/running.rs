@@ -59,8 +59,10 @@ impl Entry<'_> {
             }
             window => window,
         };
+        let used = used_before(old, new.interval);
+        new.waived_minutes.0 = new.waiver_after(used);
         self.commit(&mut new);
-        if let Some(interval) = used_before(old, new.interval) {
+        if let Some(interval) = used {
             let used = Booking {
                 id: BookingId::assigned(self.stamp.index, self.ordinal()),
                 version: 1,
@@ -72,6 +74,7 @@ impl Entry<'_> {
             };
             self.commit_new(&used, true);
             self.copy_booking_info(&new, &used);
+            self.record_customer(&used);
         }
         new
     }

@@ -52,7 +52,15 @@ impl Entry<'_> {
             front_desk_sees_members: front_desk_sees_members
                 .map_or(old.front_desk_sees_members, |on| Added(on.then_some(()))),
             default_plan: default_plan.map_or(old.default_plan, Added),
+            former_default_plan: old.former_default_plan,
+            invoice_names_days: Added(retention.invoice_names_days.0.or(old.invoice_names_days.0)),
         };
+        if new.default_plan != old.default_plan {
+            let month = self.month();
+            new.former_default_plan.0 = self
+                .postponed()
+                .map(|_| (month, old.default_plan_in(month)));
+        }
         if new != old {
             new.version += 1;
             keys::SETTINGS.put(self.store, &new);
@@ -61,7 +69,7 @@ impl Entry<'_> {
             });
         }
         if new.default_plan != old.default_plan {
-            self.default_plan_changed(old.default_plan.0);
+            self.default_plan_changed(old.default_plan.0, new.former_default_plan.0);
         }
         if new.anonymize_after_days != old.anonymize_after_days {
             self.restart_anonymization();
@@ -109,6 +117,8 @@ impl Entry<'_> {
             && totals.users + totals.bookings + totals.bookings_cancelled == 0
         {
             keys::HISTORY_PROGRESS.put(self.store, &None);
+            self.record_former_teams();
+            keys::SALES_PROGRESS.put(self.store, &None);
         }
     }
 }

@@ -13,7 +13,7 @@
 
 use super::Entry;
 use crate::command::Actor;
-use crate::ids::{TeamInvitationId, UserId};
+use crate::ids::{CustomerId, TeamInvitationId, UserId};
 use crate::instant::Instant;
 use crate::keys;
 use crate::keys::timer::{Timer, TimerKind};
@@ -74,6 +74,12 @@ impl Entry<'_> {
             TimerKind::SweepReplies => self.sweep_replies(),
             TimerKind::EraseAddress => self.continue_address_erasure(UserId::from_number(timer.id)),
             TimerKind::NextPlan => self.begin_next_plan(UserId::from_number(timer.id)),
+            TimerKind::NextTeam => self.begin_next_team(UserId::from_number(timer.id)),
+            TimerKind::SavedChargesExpire => {
+                self.expire_saved_charges(UserId::from_number(timer.id));
+            }
+            TimerKind::InvoiceNamesExpire => self.expire_names(UserId::from_number(timer.id)),
+            TimerKind::CustomerExpires => self.expire_customer(CustomerId::from_number(timer.id)),
             TimerKind::RequestExpires => self.expire_request(timer),
             TimerKind::IndexStaff => self.index_some_staff(timer),
             TimerKind::AttendeesExpire => self.expire_attendees(timer),

@@ -11,7 +11,7 @@ use crate::{
         judge::{check_coherent, guests::check_capacity},
     },
     command::{Placement, UNDO_WITHIN_MS},
-    format::Added,
+    format::{self, Added},
     ids::BookingId,
     keys,
     ledger::EventKind,
@@ -44,7 +44,11 @@ impl Entry<'_> {
         let booking = own_booking(self.store, self.actor, id)?;
         self.require_staff_of(booking.space)?;
         let is_new = self.now().ms_since(booking.created_at) <= UNDO_WITHIN_MS;
-        if is_new && booking.is_running(self.now()) {
+        // A recorded visit may be over when it is made.
+        let is_visit = booking.is_active()
+            && booking.interval.ends() <= booking.created_at
+            && format::stores_sales(self.stamp.format);
+        if is_new && (booking.is_running(self.now()) || is_visit) {
             return Ok(Outcome::Booking(self.cancel(booking)));
         }
         self.cancel_booking(id, None, None)

@@ -327,6 +327,7 @@ impl Entry<'_> {
                 );
             }
             Some(PendingWork::Resettle { whose, from, after }) => self.resettle(whose, from, after),
+            Some(PendingWork::Refund { refund, after }) => self.pass_on(refund, after),
             None => {}
         }
         self.promotion.resumed = None;
@@ -373,7 +374,7 @@ impl Entry<'_> {
     fn plan_for(&self, wait: &Wait) -> Option<MembershipPlanId> {
         let month = wait.placements.of(None).month();
         let own = keys::USER.get(self.store, wait.user)?.plan_in(month);
-        own.or_else(|| default_plan(self.store))
+        own.or_else(|| default_plan(self.store, month))
     }
 
     /// Whether a user's bookings in other spaces can keep an entry from a desk.

@@ -128,6 +128,14 @@ impl<'a> Admission<'a> {
         })
     }
 
+    /// For a caller who is known to have the right to this origin.
+    pub(crate) fn with_origin(self, origin: Origin) -> Self {
+        Admission {
+            source: Source::Known(origin),
+            ..self
+        }
+    }
+
     /// With `is_guest`, the user is a host.
     pub(crate) fn for_guest(self, is_guest: bool) -> Self {
         Admission { is_guest, ..self }

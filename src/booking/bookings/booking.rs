@@ -4,7 +4,7 @@ use super::review::Unavailable;
 use crate::{
     format::Added,
     ids::{BookingId, DeskId, GroupId, HallId, SeriesId, SpaceId, UserId, WaitId, ZoneId},
-    instant::{Instant, Interval},
+    instant::{Instant, Interval, MINUTE_MS},
     meetings::approval::Approval,
     spaces::{calendar::LocalStart, layout::DeskKind},
 };
@@ -55,6 +55,8 @@ pub struct Booking {
     pub approval: Added<8, Approval>,
     /// Set if an edit of its desk or of the opening hours keeps it from being used.
     pub unavailable: Added<9, Unavailable>,
+    /// Set if staff have waived it: this many minutes from its start are charged to nobody. Time that is added later is charged.
+    pub waived_minutes: Added<9, u16>,
 }
 
 /// An unconfirmed offer from the waitlist.
@@ -119,6 +121,18 @@ impl Booking {
     #[must_use]
     pub fn is_pending(&self) -> bool {
         self.approval.0.is_some_and(Approval::is_pending)
+    }
+
+    #[must_use]
+    pub fn is_waived(&self) -> bool {
+        self.waived_minutes.0.is_some()
+    }
+
+    /// What is left of its waiver once a part stays behind at its old desk.
+    pub(crate) fn waiver_after(&self, used: Option<Interval>) -> Option<u16> {
+        let used = used.map_or(0, |it| it.length_ms() / MINUTE_MS);
+        let left = u64::from(self.waived_minutes.0?).checked_sub(used)?;
+        u16::try_from(left).ok().filter(|it| *it > 0)
     }
 
     /// Keeps an awaited check-in open until the end, for a booking whose user may find the place closed at its start.

@@ -214,6 +214,8 @@ pub fn uses(
         user,
         replaced,
         added: &added,
+        now: view.now,
+        format: view.format,
     }
     .uses(store);
     // A team's manager does not see a member's own passes.

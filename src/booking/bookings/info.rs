@@ -26,6 +26,8 @@ pub struct BookingInfo {
     pub answers: Added<8, Vec<Answer>>,
     /// The token by which a person without an account manages their request.
     pub request_token: Added<8, TokenHash>,
+    /// Why staff have waived it.
+    pub waiver_reason: Added<9, Notice>,
 }
 
 /// The details of a new booking.

@@ -10,6 +10,10 @@ pub enum Origin {
     Manager,
     /// An administrator, the operator, or the front desk of the desk's space.
     Staff,
+    /// The same, with the leave to go beyond an allowance that permits no overage.
+    StaffWithOverage,
+    /// A visit that staff record after it has begun.
+    Visit,
     /// A waitlist entry that gets a desk.
     Waitlist {
         by_staff: bool,
@@ -54,6 +58,8 @@ pub struct Policy {
     /// Whether it brings in bookings that were made elsewhere. They cause no event and no email, spend no pass, and need no check-in
     /// once they have begun.
     pub(crate) is_history: bool,
+    /// Whether it may add overage that no allowance permits.
+    pub(crate) exceeds_allowances: bool,
 }
 
 impl Origin {
@@ -71,12 +77,14 @@ impl Origin {
     #[rustfmt::skip]
     pub const fn policy(self) -> Policy {
         use When::{Always, ByRules, Never};
-        let (all, imports, past) = (Rule::ALL, Rule::OF_IMPORTS, Rule::OF_PAST_IMPORTS);
+        let (all, imports, past, visits) = (Rule::ALL, Rule::OF_IMPORTS, Rule::OF_PAST_IMPORTS, Rule::OF_VISITS);
         let (rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer, is_history) = match self {
             //                                     rules    running  approval emails   limits answers history
             Self::Member                       => (all,     ByRules, ByRules, ByRules, true,  true,   false),
             Self::Manager                      => (all,     ByRules, ByRules, ByRules, true,  false,  false),
             Self::Staff                        => (all,     Always,  Never,   ByRules, false, false,  false),
+            Self::StaffWithOverage             => (all,     Always,  Never,   ByRules, false, false,  false),
+            Self::Visit                        => (visits,  Always,  Never,   Never,   false, false,  false),
             Self::Waitlist { by_staff: false } => (all,     Never,   ByRules, Never,   true,  false,  false),
             Self::Waitlist { by_staff: true }  => (all,     Never,   Never,   Never,   true,  false,  false),
             Self::Import                       => (imports, Always,  Never,   Never,   false, false,  true),
@@ -84,6 +92,7 @@ impl Origin {
             Self::Display                      => (all,     Always,  Never,   Never,   false, false,  false),
             Self::Public                       => (all,     Never,   Always,  Always,  false, true,   false),
         };
-        Policy { rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer, is_history }
+        let exceeds_allowances = matches!(self, Self::StaffWithOverage | Self::Visit);
+        Policy { rules, running_slot, needs_approval, emails_guest, has_member_limits, must_answer, is_history, exceeds_allowances }
     }
 }

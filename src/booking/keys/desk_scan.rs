@@ -5,6 +5,7 @@
 use crate::{
     ids::{DeskId, SpaceId},
     instant::UtcDay,
+    statistics::Month,
     store::{Order, Store},
 };
 use std::collections::BTreeSet;
@@ -34,6 +35,12 @@ pub(crate) fn months<'a>(
     desks: Option<&'a BTreeSet<DeskId>>,
 ) -> impl Iterator<Item = Step> + 'a {
     scan(store, super::desk_month::KIND, space, desks, 0)
+}
+
+/// The first month from this one on in which a booking of the space starts, or started before it moved.
+pub(crate) fn first_month_from(store: &dyn Store, space: SpaceId, from: Month) -> Option<Month> {
+    let mut found = scan(store, super::desk_month::KIND, space, None, from.number());
+    found.next().map(|it| Month::from_number(it.period))
 }
 
 fn scan<'a>(

@@ -61,6 +61,7 @@ pub(crate) mod user_sheet;
 pub(crate) mod wait_of_space;
 pub(crate) mod zone_rules;
 
+pub(crate) use table::{Part, Table};
 pub(crate) use tables::*;
 
 use crate::{

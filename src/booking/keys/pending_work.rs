@@ -48,6 +48,23 @@ pub(crate) enum PendingWork {
         /// The last user who was looked at.
         after: Option<UserId>,
     },
+    /// A team has got time back, which covers its members' overage. From format 9.
+    Refund {
+        refund: Refund,
+        /// The last member who was looked at.
+        after: Option<UserId>,
+    },
+}
+
+/// Time that a team has got back.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) struct Refund {
+    pub(crate) team: TeamId,
+    pub(crate) month: Month,
+    /// Whether nothing was left of the allowance before.
+    pub(crate) was_spent: bool,
+    /// The member and the log index of the change that caused it, if that can be undone.
+    pub(crate) change: Option<(UserId, u64)>,
 }
 
 /// The users whose allowances have changed.

@@ -22,6 +22,12 @@ pub(crate) trait Number: Part + Copy {
     fn from_number(number: u64) -> Self;
 }
 
+impl Number for u64 {
+    fn from_number(number: u64) -> Self {
+        number
+    }
+}
+
 /// A record that holds its own key.
 pub(crate) trait Keyed<K> {
     fn key(&self) -> K;
@@ -246,12 +252,29 @@ impl<A: Part + Copy, B: Part, V: Serialize + DeserializeOwned> Table<(A, B), V> 
         self.list_of(store, first, None, usize::MAX)
     }
 
+    /// Removes all values whose keys start with `first`, where `apply` keeps those few.
+    pub(crate) fn delete_all_of(&self, store: &mut dyn StoreMut, first: A) {
+        for (key, _) in self.scan(store, &first, None, Order::Ascending, usize::MAX) {
+            store.delete(&key);
+        }
+    }
+
     /// As [`Self::all_of`], with the rest of each key.
     pub(crate) fn all_entries_of(&self, store: &dyn Store, first: A) -> Vec<(B, V)>
     where
         B: Number,
     {
         self.entries_of(store, first, None, usize::MAX)
+    }
+}
+
+impl<A: Part + Copy, B: Part + Copy, C: Number, V: Serialize + DeserializeOwned>
+    Table<(A, (B, C)), V>
+{
+    /// The last part of all keys that start with the other two.
+    pub(crate) fn last_parts_of(&self, store: &dyn Store, first: A, second: B) -> Vec<C> {
+        let pairs = self.scan(store, &(first, second), None, Order::Ascending, usize::MAX);
+        pairs.iter().map(|(key, _)| last_part(key)).collect()
     }
 }
 
@@ -273,6 +296,20 @@ impl<A: Part + Copy, V: Serialize + DeserializeOwned> Table<(A, Month), V> {
         let last = current.previous();
         if let Some(last) = last.filter(|last| self.first_from(store, owner, *last).is_none()) {
             self.put(store, (owner, last), value);
+        }
+    }
+
+    /// As [`Self::keep_before`], for a history that may have a value under `current` already.
+    pub(crate) fn keep_last_month(
+        &self,
+        store: &mut dyn StoreMut,
+        owner: A,
+        current: Month,
+        present: V,
+    ) {
+        if let Some(last) = current.previous() {
+            let value = self.first_from(store, owner, last).unwrap_or(present);
+            self.put(store, (owner, last), &value);
         }
     }
 }

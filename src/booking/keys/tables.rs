@@ -26,20 +26,23 @@ use crate::{
     },
     data_key::{ActiveDataKey, Wrappable},
     ids::{
-        ApiTokenId, BlockId, BookingId, DeskId, DeviceId, EmailId, GroupId, HallId, InviteId,
-        KeyId, MembershipPlanId, PassId, ProviderId, SeriesId, SessionId, SpaceId, TeamId,
-        TeamInvitationId, UserId, VisitorId, WaitId, WebhookId, ZoneId,
+        ApiTokenId, BlockId, BookingId, CustomerId, DeskId, DeviceId, EmailId, GroupId, HallId,
+        InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SeriesId, SessionId, SpaceId,
+        TeamId, TeamInvitationId, UserId, VisitorId, WaitId, WebhookId, ZoneId,
     },
     instant::{Instant, Interval, UtcDay},
     ledger::Head,
     mail::{FailedEmail, MailOutbox, Preferences},
     meetings::{attendee::Attendee, device::Device, question::Answer, visitor::Visitor},
     memberships::{
+        anonymous::Sums,
         charges::{Day, Quantities},
+        month::Booked,
         pass::Pass,
         plan::MembershipPlan,
+        saved::{Change, SavedDay},
         settlement::SettledMonth,
-        team::{Team, TeamInvitation},
+        team::{FormerMember, Team, TeamInvitation},
         terms::Grant,
     },
     query::StartCursor,
@@ -50,6 +53,12 @@ use crate::{
         calendar::LocalDate,
         former::FormerLayout,
         layout::{Desk, Hall, Space},
+    },
+    statements::{
+        closed::ClosedMonths,
+        customer::Customer,
+        line::{Contact, Line, Payer, PayerMonth},
+        sales::{AssignedDesk, Period, PlanDates, SoldPass},
     },
     statistics::Month,
     text::{Email, Name, Slug},
@@ -141,7 +150,54 @@ pub(crate) const FORMER_MEMBERSHIP: Table<(UserId, Month), PlanAndTeam> = Table:
 /// A plan up to a month. A deleted plan stays under [`Month::LAST`], and so does a deleted team.
 pub(crate) const FORMER_PLAN: Table<(MembershipPlanId, Month), Grant> = Table::new(0xbe);
 pub(crate) const FORMER_TEAM: Table<(TeamId, Month), Grant> = Table::new(0xbf);
+pub(crate) const FORMER_MEMBER: Table<(TeamId, UserId), FormerMember> = Table::new(0xd8);
+/// The users whose next team it is.
+pub(crate) const FUTURE_MEMBER: Index<(TeamId, UserId)> = Index::new(0xd9);
+/// The recent changes of a member's month that can be undone, oldest first.
+pub(crate) const RECENT_CHANGES: Table<(UserId, Month), Vec<Change>> = Table::new(0xda);
+/// By that member's month and the change's log index, and then by the user whose day it is.
+pub(crate) const SAVED_DAY: Table<(ChangeKey, (UserId, DateAndPerson)), SavedDay> =
+    Table::new(0xdb);
+/// A member's anonymous bookings, until the month has no other.
+pub(crate) const ANONYMOUS_BOOKING: Table<((Month, UserId), BookingId), Booked> = Table::new(0xdc);
+/// Their sums from then on. [`UserId::NOBODY`] has those that became anonymous before format 9.
+pub(crate) const ANONYMOUS_SUMS: Table<(Month, UserId), Sums> = Table::new(0xdd);
 
+// Statements.
+pub(crate) const SOLD_PASS: Table<(UserId, PassId), SoldPass> = Table::new(0xde);
+pub(crate) const PASS_OF_MONTH: Index<((Month, UserId), PassId)> = Index::new(0xdf);
+pub(crate) const PLAN_DATES: Table<(Month, UserId), PlanDates> = Table::new(0xe0);
+/// By the first date.
+pub(crate) const ASSIGNED_DESK: Table<(UserId, (DeskId, LocalDate)), AssignedDesk> =
+    Table::new(0xe1);
+/// Deleted teams too.
+pub(crate) const TEAM_PERIOD: Table<TeamId, Option<Period>> = Table::new(0xe2);
+/// It is deleted when the customer's name is erased.
+pub(crate) const CUSTOMER: Table<CustomerId, Customer> = Table::new(0xe3);
+/// By the hash of name and address.
+pub(crate) const CUSTOMER_BY_NAME: Table<[u8; 32], CustomerId> = Table::new(0xe4);
+pub(crate) const CUSTOMER_OF_BOOKING: Table<BookingId, CustomerId> = Table::new(0xe5);
+/// Every booking that is or was in the month.
+pub(crate) const BOOKING_OF_CUSTOMER: Table<(Month, (CustomerId, BookingId)), CustomerId> =
+    Table::new(0xe6);
+/// The bookings that still name their customer.
+pub(crate) const NAMED_BOOKING: Index<(CustomerId, BookingId)> = Index::new(0xe7);
+/// The last user whose sales from before format 9 were recorded; `None` once all are.
+pub(crate) const SALES_PROGRESS: Single<Option<UserId>> = Single::new(0xe8);
+pub(crate) const CLOSED_MONTHS: Single<ClosedMonths> = Single::new(0xe9);
+/// A month without a record was closed with the next one that has one.
+pub(crate) const CLOSED_AT: Table<((), Month), Instant> = Table::new(0xea);
+/// Without its lines.
+pub(crate) const CLOSED_PAYER: Table<(Month, Payer), PayerMonth> = Table::new(0xeb);
+pub(crate) const CLOSED_LINE: Table<((Month, Payer), u64), Line> = Table::new(0xec);
+/// The corrections in closed months, by the month that they correct.
+pub(crate) const CORRECTION: Table<((Month, Payer), u64), Line> = Table::new(0xed);
+/// The closed months that may need a correction.
+pub(crate) const CHANGED_MONTH: Table<(Payer, Month), (Payer, Month)> = Table::new(0xee);
+/// A member's name when a month was closed, or when their account was erased before that.
+pub(crate) const INVOICE_NAME: Table<(UserId, Month), (Month, Contact)> = Table::new(0xef);
+
+type ChangeKey = ((UserId, Month), u64);
 type DateAndPerson = (LocalDate, u16);
 type ByEnd = (Instant, BookingId);
 type PlanAndTeam = (Option<MembershipPlanId>, Option<TeamId>);
@@ -226,7 +282,7 @@ macro_rules! numbers {
 
 numbers! {
     ApiTokenId, BlockId, BookingId, DeskId, EmailId, GroupId, HallId, InviteId, KeyId, MembershipPlanId, PassId, ProviderId, SeriesId,
-    SessionId, SpaceId, TeamId, TeamInvitationId, UserId, WaitId, WebhookId, ZoneId, DeviceId, VisitorId
+    SessionId, SpaceId, TeamId, TeamInvitationId, UserId, WaitId, WebhookId, ZoneId, DeviceId, VisitorId, CustomerId
 }
 
 macro_rules! parts {
@@ -254,6 +310,19 @@ parts! {
     TokenHash: |it| it.expose();
     ImageId: |it| &it.0;
     Purpose: |it| &[it.number()];
+    [u8; 32]: |it| it;
+}
+
+impl Part for Payer {
+    fn write(&self, key: &mut Key) {
+        let (kind, number) = match self {
+            Payer::Team(id) => (0, id.number()),
+            Payer::Member(id) => (1, id.number()),
+            Payer::Customer(id) => (2, id.number()),
+        };
+        key.push(kind);
+        number.write(key);
+    }
 }
 
 macro_rules! keyed {

@@ -39,6 +39,14 @@ pub(crate) enum TimerKind {
     NextPlan = 40,
     /// Deletes an invitation to a team. The id is the invitation's.
     TeamInvitationExpires = 41,
+    /// Gives a user their next team. The id is the user's.
+    NextTeam = 42,
+    /// Deletes the charges that were saved for an Undo. The id is the user's.
+    SavedChargesExpire = 43,
+    /// Erases an erased account's names for invoices if their time has come. The id is the user's.
+    InvoiceNamesExpire = 44,
+    /// Likewise for an outside customer, whose id it has.
+    CustomerExpires = 45,
     /// Cancels a booking that is still pending at its start. The id is the booking's.
     RequestExpires = 48,
     /// Adds some users to the index of staff. The id is that of the last user who was looked at.
@@ -116,6 +124,10 @@ fn read(key: &[u8]) -> Timer {
             33 => TimerKind::EraseAddress,
             40 => TimerKind::NextPlan,
             41 => TimerKind::TeamInvitationExpires,
+            42 => TimerKind::NextTeam,
+            43 => TimerKind::SavedChargesExpire,
+            44 => TimerKind::InvoiceNamesExpire,
+            45 => TimerKind::CustomerExpires,
             48 => TimerKind::RequestExpires,
             49 => TimerKind::IndexStaff,
             50 => TimerKind::AttendeesExpire,

@@ -21,6 +21,7 @@ use crate::{
     mail::Topic,
     named::named,
     spaces::removal::Target,
+    statements::Exception,
     webhooks::{WebhookAction, WebhookEvent},
 };
 use serde::{Deserialize, Serialize};
@@ -346,6 +347,11 @@ pub enum EventKind {
     OrganiserEmailDue {
         group: GroupId,
     },
+    /// Staff made an exception from the usual charging of a booking.
+    Exception {
+        booking: BookingId,
+        what: Exception,
+    },
 }
 
 named! { EventKind:
@@ -395,6 +401,7 @@ named! { EventKind:
     ;
     EventKind::Identity(what) => what.name(),
     EventKind::Webhook(it) => it.what.name(),
+    EventKind::Exception { what, .. } => what.name(),
 }
 
 impl EventKind {
@@ -406,7 +413,10 @@ impl EventKind {
 
     /// Everything that a record can be called.
     pub fn names() -> impl Iterator<Item = &'static str> {
-        let held = Identity::NAMES.iter().chain(WebhookAction::NAMES);
+        let held = Identity::NAMES
+            .iter()
+            .chain(WebhookAction::NAMES)
+            .chain(Exception::NAMES);
         Self::NAMES.iter().chain(held).copied()
     }
 
@@ -431,6 +441,7 @@ impl EventKind {
                 | EventKind::DeviceUsed { .. }
                 | EventKind::PlaceChanged { .. }
                 | EventKind::OrganiserEmailDue { .. }
+                | EventKind::Exception { .. }
         )
     }
 
@@ -482,6 +493,7 @@ impl EventKind {
             | EventKind::DeviceUsed { .. }
             | EventKind::PlaceChanged { .. }
             | EventKind::OrganiserEmailDue { .. }
+            | EventKind::Exception { .. }
             | EventKind::ReminderDue { .. } => None,
         }
     }
@@ -510,6 +522,7 @@ impl EventKind {
             | EventKind::AttendeeEmailDue { booking, .. }
             | EventKind::AttendeeArrived { booking, .. }
             | EventKind::PlaceChanged { booking }
+            | EventKind::Exception { booking, .. }
             | EventKind::ReminderDue { booking, .. } => Some(*booking),
             EventKind::WaitJoined { .. }
             | EventKind::WaitLeft { .. }

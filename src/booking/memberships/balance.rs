@@ -5,10 +5,11 @@ use super::{
     charges::{AllowanceKey, Cover, Day, Quantities, Source, quantities},
     month::Booked,
     pass::Pass,
-    settlement::{self, Cause, Left, Settlement},
+    settlement::{self, Cause, Left, Occasion, Settlement},
     terms::Terms,
 };
 use crate::{
+    Instant, Stamp,
     bookings::booking::Booking,
     ids::{BookingId, TeamId, UserId},
     keys,
@@ -61,6 +62,16 @@ pub fn charged_days(store: &dyn Store, user: UserId, month: Month) -> Vec<Day> {
     keys::CHARGED_DAY.all_of(store, (month, user))
 }
 
+/// The sum of a member's charges in a month.
+#[must_use]
+pub fn charges(store: &dyn Store, user: UserId, month: Month) -> Quantities {
+    let mut sums = keys::ANONYMOUS_SUMS
+        .get(store, (month, user))
+        .unwrap_or_default();
+    sums.add_charges(&charged_days(store, user, month));
+    sums.charges
+}
+
 /// Whether a booking's user, or their guests for a guest's booking, have overage for its kind on one of its dates.
 #[must_use]
 pub fn has_overage(store: &dyn Store, booking: &Booking) -> bool {
@@ -77,6 +88,7 @@ pub fn has_overage(store: &dyn Store, booking: &Booking) -> bool {
                 .any(|it| it.kind == booked.kind && it.cover != Cover::Included)
     };
     booking.is_active()
+        && !booking.is_waived()
         && booked
             .months()
             .any(|month| charged_days(store, booking.user, month).iter().any(is_over))
@@ -101,7 +113,7 @@ pub fn of_team(
 #[must_use]
 pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> {
     let terms = settlement::terms(store, user, month);
-    let own = quantities(&charged_days(store, user, month));
+    let own = charges(store, user, month);
     let of_plan = terms.plan_allowances.iter();
     let mut all = Vec::from_iter(of_plan.map(|it| Balance::of(Source::Plan, it, &own)));
     if let Some(team) = terms.team {
@@ -123,6 +135,7 @@ pub fn of_member(store: &dyn Store, user: UserId, month: Month) -> Vec<Balance> 
 pub fn left_on(store: &dyn Store, user: UserId, kind: DeskKind, date: LocalDate) -> Option<Left> {
     let month = Month::of(date);
     let terms = Some(settlement::terms(store, user, month)).filter(|it| it.limits(kind))?;
+    // A booking is never judged in a month with anonymous ones.
     let own = quantities(&charged_days(store, user, month));
     let passes = keys::PASS.all_of(store, user);
     Some(settlement::budget(store, month, &terms, &passes, &own).left(kind, date))
@@ -157,6 +170,8 @@ pub struct Proposal<'a> {
     pub user: UserId,
     pub replaced: Option<Booked>,
     pub added: &'a [Booked],
+    pub now: Instant,
+    pub format: u32,
 }
 
 /// The id of a new booking in a [`Proposal`]. It sorts after all others, as its real id will.
@@ -177,10 +192,15 @@ impl Proposal<'_> {
             .flat_map(Booked::months)
         {
             if settled.iter().all(|(done, _)| *done != month) {
-                let cause = Cause::Booked(u64::MAX);
+                let (index, now, format) = (u64::MAX, self.now, self.format);
+                let occasion = Occasion {
+                    stamp: Stamp { index, now, format },
+                    cause: Cause::Booked(index),
+                    saved: &[],
+                };
                 settled.push((
                     month,
-                    settlement::settle(scratch, (self.user, month), cause, &edit),
+                    settlement::settle(scratch, (self.user, month), occasion, &edit),
                 ));
             }
         }

@@ -169,16 +169,25 @@ pub(crate) struct Available {
 /// The allowances of a member in a month, in the order of charging.
 pub(crate) struct Budget(pub(crate) Vec<Available>);
 
+/// The facts about a day that say which of its charges can move.
+#[derive(Clone, Copy)]
+pub(crate) struct Standing {
+    /// The member's team in the month.
+    pub(crate) team: Option<TeamId>,
+    pub(crate) is_over: bool,
+}
+
 impl Budget {
-    /// Whether a charge stays where it is: it was made to a team that the member has left, to a pass that was removed, or to a pass for
-    /// a kind that has no limit any more.
-    pub(crate) fn is_final(&self, charge: &Charge, team: Option<TeamId>) -> bool {
+    /// Whether a charge stays where it is: it was made to a team that the member has left, or to a pass that was removed, has paid for
+    /// a day that is over, or is for a kind that has no limit any more.
+    pub(crate) fn is_final(&self, charge: &Charge, Standing { team, is_over }: Standing) -> bool {
         let limits = |it: &Available| {
             !matches!(it.key.source, Source::Pass(_)) && it.key.kinds.includes(charge.kind)
         };
         match charge.allowance.source {
             Source::Plan => false,
             Source::Team(own) => Some(own) != team,
+            Source::Pass(_) if is_over && charge.cover == Cover::Included => true,
             Source::Pass(_) => {
                 self.0.iter().all(|it| it.key != charge.allowance) || !self.0.iter().any(limits)
             }
@@ -198,7 +207,20 @@ impl Budget {
         self.replace(day, kept);
     }
 
-    fn replace(&mut self, day: &mut Day, charges: Vec<Charge>) {
+    /// Whether what is left can pay for these charges. A pass that was removed can pay only if it does so at `present`.
+    pub(crate) fn has_room(&self, charges: &[Charge], present: &[Charge]) -> bool {
+        charges.iter().map(|it| it.allowance).all(|key| {
+            match self.0.iter().find(|it| it.key == key) {
+                Some(available) => available.left.max(0) >= included(charges, key),
+                None => {
+                    !matches!(key.source, Source::Pass(_))
+                        || present.iter().any(|it| it.allowance == key)
+                }
+            }
+        })
+    }
+
+    pub(crate) fn replace(&mut self, day: &mut Day, charges: Vec<Charge>) {
         for available in &mut self.0 {
             available.left +=
                 included(&day.charges, available.key) - included(&charges, available.key);
@@ -208,10 +230,19 @@ impl Budget {
     }
 
     /// Charges a day anew for these minutes. Its own charges are given back first, so it never ends up worse than it was.
-    pub(crate) fn charge(&mut self, day: &mut Day, minutes: MinutesByKind, team: Option<TeamId>) {
-        self.release(day, |budget, charge| budget.is_final(charge, team));
+    pub(crate) fn charge(&mut self, day: &mut Day, minutes: MinutesByKind, standing: Standing) {
+        self.release(day, |budget, charge| budget.is_final(charge, standing));
+        let (mut kept, mut for_passes) = (day.charges.clone(), day.pass_minutes);
+        if standing.is_over {
+            for kind in DeskKind::ALL {
+                let spent = day.minutes_on_passes(kind);
+                for_passes[kind as usize] = for_passes[kind as usize].saturating_sub(spent);
+            }
+            // `charge_kind` takes the kept charges off what is left.
+            self.replace(day, Vec::new());
+        }
         let mut rest = minutes;
-        day.charges.retain_mut(|charge| {
+        kept.retain_mut(|charge| {
             let rest = &mut rest[charge.kind as usize];
             charge.minutes = match charge.allowance.unit {
                 Unit::Hours => charge.minutes.min(*rest),
@@ -220,13 +251,22 @@ impl Budget {
             *rest -= charge.minutes;
             charge.minutes > 0
         });
+        if !standing.is_over {
+            day.charges.clone_from(&kept);
+        }
         let mut kinds = Vec::from(DeskKind::ALL);
         kinds.retain(|kind| rest[*kind as usize] > 0);
         // Kinds can compete for one allowance, or share one day, so every order of them is tried.
         let charged = orders(&kinds).into_iter().map(|order| {
-            let mut charges = day.charges.clone();
+            let mut charges = kept.clone();
             for kind in order {
-                self.charge_kind(day, kind, rest[kind as usize], &mut charges);
+                self.charge_kind(
+                    day,
+                    kind,
+                    rest[kind as usize],
+                    for_passes[kind as usize],
+                    &mut charges,
+                );
             }
             charges
         });
@@ -234,7 +274,14 @@ impl Budget {
         self.replace(day, cheapest.unwrap_or_default());
     }
 
-    fn charge_kind(&self, day: &Day, kind: DeskKind, minutes: u16, charges: &mut Vec<Charge>) {
+    fn charge_kind(
+        &self,
+        day: &Day,
+        kind: DeskKind,
+        minutes: u16,
+        mut for_passes: u16,
+        charges: &mut Vec<Charge>,
+    ) {
         let is_for_kind = |it: &&Available| it.key.kinds.includes(kind);
         let first = self.0.iter().find(is_for_kind);
         let Some(first) = first.filter(|it| !matches!(it.key.source, Source::Pass(_))) else {
@@ -252,7 +299,6 @@ impl Budget {
             return charges.push(charge(paid, Cover::Included, minutes));
         }
         let (mut hours, mut rest) = (Vec::new(), minutes);
-        let mut for_passes = day.pass_minutes[kind as usize];
         let mut permits_overage = None;
         for available in self.0.iter().filter(is_for_kind) {
             let mut wanted = rest;

@@ -1,19 +1,23 @@
 //! Memberships: plans, teams and passes with their allowances, and desks that are assigned to one member.
 
 pub mod allowance;
+pub(crate) mod anonymous;
 pub mod assignment;
 pub mod balance;
+pub mod charged_time;
 pub mod charges;
+mod former_teams;
 pub mod month;
 pub mod pass;
 pub mod plan;
+pub(crate) mod saved;
 pub mod settlement;
 pub mod team;
 pub mod terms;
 
-use self::{allowance::Allowance, plan::PlanChange, team::TeamChange};
+use self::{allowance::Allowance, pass::PassDetails, plan::PlanChange, team::TeamChange};
 use crate::{
-    format::Since,
+    format::{Added, Since},
     ids::{DeskId, MembershipPlanId, PassId, TeamId, TeamInvitationId, UserId},
     instant::Interval,
     spaces::calendar::LocalDate,
@@ -76,8 +80,10 @@ pub enum MembershipCommand {
         user: UserId,
         allowance: Allowance,
         expires_on: Option<LocalDate>,
+        details: Added<9, PassDetails>,
     },
-    /// Takes what is left of a pass away. The bookings that it covers stay covered. As [`Self::GivePass`].
+    /// Takes what is left of a pass away. The bookings that it covers stay covered. If it is unused and has not expired, its
+    /// sale is taken back too. As [`Self::GivePass`].
     RemovePass {
         since: Since<8>,
         user: UserId,

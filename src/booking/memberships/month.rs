@@ -15,18 +15,23 @@ use crate::{
     statistics::Month,
     store::Store,
 };
+use serde::{Deserialize, Serialize};
 
 /// The most bookings of guests, and the most no-shows, that are charged to one member in a month.
 const MAX_LISTED: usize = 4_096;
 
 /// The part of a booking that allowances count.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Booked {
     pub id: BookingId,
     pub kind: DeskKind,
     pub interval: Interval,
     pub local: LocalStart,
     pub is_guest: bool,
+    /// See [`Booking::waived_minutes`].
+    pub waived_minutes: u16,
+    /// For a no-show: the log index of its release.
+    pub released_index: Option<u64>,
 }
 
 impl From<&Booking> for Booked {
@@ -37,6 +42,8 @@ impl From<&Booking> for Booked {
             interval: booking.interval,
             local: booking.local,
             is_guest: booking.is_guest(),
+            waived_minutes: booking.waived_minutes.0.unwrap_or(0),
+            released_index: booking.released_at.map(|_| booking.index),
         }
     }
 }
@@ -49,7 +56,7 @@ impl Booked {
     }
 
     /// The one or two months that it touches.
-    pub(crate) fn months(&self) -> impl Iterator<Item = Month> + use<> {
+    pub fn months(&self) -> impl Iterator<Item = Month> + use<> {
         let first = Month::of(self.local.date);
         let second = self.days_in(first.next()).next().map(|_| first.next());
         std::iter::once(first).chain(second)
@@ -67,13 +74,7 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<Booked> {
     for kind in DeskKind::ALL {
         let stays = keys::user_sheet::of_kind_from_day(store, user, kind, first, sheets);
         let near = stays.iter().filter(|stay| stay.interval.overlaps(around));
-        all.extend(near.map(|stay| Booked {
-            id: stay.booking,
-            kind,
-            interval: stay.interval,
-            local: local_start(store, stay),
-            is_guest: false,
-        }));
+        all.extend(near.map(|stay| Booked::from(&booking_of(store, stay))));
     }
     let others =
         others_ending_after(store, user, around.starts()).filter(|(_, at)| at.overlaps(around));
@@ -120,9 +121,9 @@ pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<
     months
 }
 
-fn local_start(store: &dyn Store, stay: &Stay) -> LocalStart {
+fn booking_of(store: &dyn Store, stay: &Stay) -> Booking {
     let booking = keys::BOOKING.get(store, stay.booking);
-    booking.expect("a sheet names bookings that exist").local
+    booking.expect("a sheet names bookings that exist")
 }
 
 /// A month in UTC; `None` beyond the calendar. In every time zone, the local month begins and ends within a day of it.
@@ -161,7 +162,7 @@ pub(crate) fn booked_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
         if utc.covers(stay.interval.widened(DAY_MS)) {
             return Some(stay.interval);
         }
-        part_in(month, stay.interval, local_start(store, stay))
+        part_in(month, stay.interval, booking_of(store, stay).local)
     };
     let stays = keys::user_sheet::from_day(store, user, first, sheets);
     let near = stays.iter().filter(|stay| stay.interval.overlaps(around));

@@ -2,9 +2,11 @@
 
 use super::allowance::Allowance;
 use crate::{
+    format::Added,
     ids::{PassId, UserId},
     instant::Instant,
     spaces::calendar::LocalDate,
+    text::Name,
 };
 use serde::{Deserialize, Serialize};
 
@@ -21,6 +23,15 @@ pub struct Pass {
     /// The minutes or days that bookings have spent.
     pub used: u32,
     pub created_at: Instant,
+    pub name: Added<9, Name>,
+}
+
+/// The parts of a new pass that only the statement needs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PassDetails {
+    pub name: Option<Name>,
+    /// The local date where it is given.
+    pub given_on: LocalDate,
 }
 
 impl Pass {

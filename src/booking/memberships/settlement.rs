@@ -5,29 +5,33 @@
 
 use super::{
     allowance::{Allowance, Unit},
+    anonymous,
+    charged_time::{Wanted, parts, wanted_days},
     charges::{
-        AllowanceKey, Available, Budget, Cover, Day, MinutesByKind, Quantities, Source, quantities,
+        AllowanceKey, Available, Budget, Cover, Day, MinutesByKind, Quantities, Source, Standing,
+        quantities,
     },
-    month::{self, Booked},
+    former_teams,
+    month::Booked,
     pass::Pass,
+    saved::{self, SavedDay},
     terms::Terms,
 };
 use crate::{
-    ids::{BookingId, UserId},
-    instant::{Instant, MINUTE_MS},
+    Stamp, format,
+    ids::UserId,
     keys,
     spaces::{calendar::LocalDate, desk_kind::DeskKind},
     statistics::Month,
     store::{Store, StoreMut},
 };
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 
 /// The terms by which a member's month was charged. It is stored while the month has charges.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SettledMonth {
     pub(crate) terms: Terms,
-    /// Set once one of its bookings is anonymous. The charges cannot be worked out again then, and stay as they are.
+    /// Set by format 8 once one of its bookings is anonymous. That format cannot work the charges out again then.
     pub(crate) is_frozen: bool,
 }
 
@@ -39,6 +43,17 @@ pub(crate) enum Cause {
     Other,
     /// The plan, the team or their allowances changed.
     NewTerms,
+    /// The team has more to give.
+    Refund,
+}
+
+/// The circumstances of one settlement.
+#[derive(Clone, Copy)]
+pub(crate) struct Occasion<'a> {
+    pub(crate) stamp: Stamp,
+    pub(crate) cause: Cause,
+    /// The days to restore, if it is an Undo.
+    pub(crate) saved: &'a [SavedDay],
 }
 
 /// A member's charges in a month, before and after it was settled.
@@ -72,7 +87,7 @@ pub fn terms(store: &dyn Store, user: UserId, month: Month) -> Terms {
     }
 }
 
-fn terms_by_history(store: &dyn Store, user: UserId, month: Month) -> Terms {
+pub(crate) fn terms_by_history(store: &dyn Store, user: UserId, month: Month) -> Terms {
     let user = keys::USER.get(store, user);
     user.map_or_else(Terms::default, |user| Terms::of(store, &user, month))
 }
@@ -81,27 +96,53 @@ fn terms_by_history(store: &dyn Store, user: UserId, month: Month) -> Terms {
 pub(crate) fn settle(
     store: &mut dyn StoreMut,
     (user, month): (UserId, Month),
-    cause: Cause,
+    Occasion {
+        stamp,
+        mut cause,
+        saved,
+    }: Occasion<'_>,
     edit: &dyn Fn(&mut Vec<Booked>),
 ) -> Settlement {
-    let stored = keys::SETTLED_MONTH.get(store, (month, user));
+    let is_by_date = format::charges_by_date(stamp.format);
+    let mut stored = keys::SETTLED_MONTH.get(store, (month, user));
+    match &mut stored {
+        Some(it) if it.is_frozen && is_by_date => {
+            anonymous::unfreeze(store, user, month, it, stamp.format);
+        }
+        Some(it) if it.is_frozen => return Settlement::default(),
+        _ => {}
+    }
     let terms = match &stored {
-        Some(stored) if stored.is_frozen => return Settlement::default(),
         Some(stored) if cause != Cause::NewTerms => stored.terms.clone(),
         _ => terms_by_history(store, user, month),
     };
-    if stored.is_none() && !terms.has_allowances() {
+    if stored.is_none() && !terms.has_allowances() && saved.is_empty() {
         return Settlement::default();
     }
-    let mut bookings = month::bookings(store, user, month);
-    edit(&mut bookings);
-    bookings.retain(|it| !it.is_guest || terms.charges_guests);
+    if is_by_date && cause == Cause::NewTerms && stored.as_ref().is_some_and(|it| it.terms == terms)
+    {
+        cause = Cause::Refund;
+    }
     let old = keys::CHARGED_DAY.all_of(store, (month, user));
+    let mut days = days_of(store, (user, month), &terms, &old, stamp, edit);
     let before = quantities(&old);
+    let sums = is_by_date
+        .then(|| keys::ANONYMOUS_SUMS.get(store, (month, user)))
+        .flatten();
+    let has_sums = sums.is_some();
+    let mut own = sums.unwrap_or_default();
+    own.add_charges(&old);
     let passes = keys::PASS.all_of(store, user);
-    let mut budget = budget(store, month, &terms, &passes, &before);
-    let mut days = wanted_days(&old, bookings, month);
-    charge_all(&mut budget, &mut days, &terms, cause);
+    let mut budget = budget(store, month, &terms, &passes, &own.charges);
+    if saved.is_empty() || !saved::restore(&mut budget, &mut days, &terms, saved) {
+        if is_by_date && cause == Cause::NewTerms {
+            former_teams::release(store, user, terms.team, &mut days);
+        }
+        charge_all(&mut budget, &mut days, &terms, cause, stamp);
+        if is_by_date && !matches!(cause, Cause::Booked(_)) {
+            former_teams::cover(store, month, terms.team, &before, &mut days);
+        }
+    }
 
     for Wanted { day, stored, .. } in &days {
         let key = ((month, user), (day.date, day.person));
@@ -113,7 +154,7 @@ pub(crate) fn settle(
     }
     let after = quantities(days.iter().map(|it| &it.day));
     let is_frozen = false;
-    match (!after.is_empty()).then_some(SettledMonth { terms, is_frozen }) {
+    match (has_sums || !after.is_empty()).then_some(SettledMonth { terms, is_frozen }) {
         new if new == stored => {}
         Some(new) => keys::SETTLED_MONTH.put(store, (month, user), &new),
         None => keys::SETTLED_MONTH.delete(store, (month, user)),
@@ -121,6 +162,42 @@ pub(crate) fn settle(
     let settlement = Settlement { before, after };
     update_sums(store, month, passes, &settlement);
     settlement
+}
+
+/// The days of a member's month under these terms.
+fn days_of(
+    store: &dyn Store,
+    (user, month): (UserId, Month),
+    terms: &Terms,
+    stored: &[Day],
+    stamp: Stamp,
+    edit: &dyn Fn(&mut Vec<Booked>),
+) -> Vec<Wanted> {
+    let mut bookings = anonymous::bookings(store, user, month, stamp.format);
+    edit(&mut bookings);
+    bookings.retain(|it| !it.is_guest || terms.charges_guests);
+    wanted_days(stored, &parts(bookings, month, stamp.format), stamp)
+}
+
+/// A member's days as they are, to be saved before a change.
+pub(crate) fn days_to_save(
+    store: &dyn Store,
+    user: UserId,
+    month: Month,
+    stamp: Stamp,
+) -> Vec<SavedDay> {
+    let (terms, stored) = (
+        terms(store, user, month),
+        keys::CHARGED_DAY.all_of(store, (month, user)),
+    );
+    let days = days_of(store, (user, month), &terms, &stored, stamp, &|_| {});
+    let saved = |Wanted { day, minutes, .. }| SavedDay {
+        user,
+        terms: terms.clone(),
+        minutes,
+        day,
+    };
+    days.into_iter().map(saved).collect()
 }
 
 /// The allowances of a member, given the member's own charges in the month.
@@ -160,60 +237,25 @@ pub(crate) fn budget(
     Budget(all)
 }
 
-/// A day, with the minutes that it is to be charged for.
-struct Wanted {
-    day: Day,
-    minutes: MinutesByKind,
-    /// Its oldest booking.
-    first: BookingId,
-    /// Its position among the stored days.
-    stored: Option<usize>,
-}
-
-/// The days that have charges or bookings, in the order in which they were booked.
-fn wanted_days(old: &[Day], mut bookings: Vec<Booked>, month: Month) -> Vec<Wanted> {
-    let wanted = |day, stored| Wanted {
-        day,
-        minutes: MinutesByKind::default(),
-        first: BookingId::from_number(u64::MAX),
-        stored,
-    };
-    let old = old.iter().enumerate();
-    let mut days = BTreeMap::from_iter(
-        old.map(|(at, it)| ((it.date, it.person), wanted(it.clone(), Some(at)))),
-    );
-    // For each date and kind, when each guest leaves. A guest who comes later takes the same number.
-    let mut guests: BTreeMap<(LocalDate, DeskKind), Vec<Instant>> = BTreeMap::new();
-    bookings.sort_unstable_by_key(|it| (it.interval, it.id));
-    for booking in bookings {
-        for (date, part) in booking.days_in(month) {
-            let mut person = 0;
-            if booking.is_guest {
-                let ends = guests.entry((date, booking.kind)).or_default();
-                let free = ends.iter().position(|it| *it <= part.starts());
-                let free = free.unwrap_or(ends.len());
-                ends.resize(ends.len().max(free + 1), part.ends());
-                ends[free] = part.ends();
-                person = u16::try_from(free + 1).unwrap_or(u16::MAX);
-            }
-            let day = days.entry((date, person));
-            let day = day.or_insert_with(|| wanted(Day::new(date, person), None));
-            let minutes = &mut day.minutes[booking.kind as usize];
-            let more = u16::try_from(part.length_ms().div_ceil(MINUTE_MS));
-            *minutes = minutes.saturating_add(more.unwrap_or(u16::MAX));
-            day.first = day.first.min(booking.id);
-        }
-    }
-    let mut days = Vec::from_iter(days.into_values());
-    days.sort_by_key(|it| it.first);
-    days
-}
-
 /// Days that lose time give it back first, so that a moved booking finds what it had. Then the days that gain time are charged, and
 /// then the others move to what has become free.
-fn charge_all(budget: &mut Budget, days: &mut [Wanted], terms: &Terms, cause: Cause) {
+fn charge_all(budget: &mut Budget, days: &mut [Wanted], terms: &Terms, cause: Cause, stamp: Stamp) {
+    let standing = |it: &Wanted| Standing {
+        team: terms.team,
+        is_over: it.is_over,
+    };
+    let charge = |budget: &mut Budget, it: &mut Wanted| {
+        let standing = standing(it);
+        budget.charge(&mut it.day, it.minutes, standing);
+    };
+    let is_undone_in_part = days.iter().any(|it| it.is_restored);
     let (mut shrunk, mut grown) = (Vec::new(), Vec::new());
-    for (at, Wanted { day, minutes, .. }) in days.iter_mut().enumerate() {
+    for (at, wanted) in days
+        .iter_mut()
+        .enumerate()
+        .filter(|(_, it)| !it.is_restored)
+    {
+        let (standing, Wanted { day, minutes, .. }) = (standing(wanted), wanted);
         let (mut shrinks, mut grows) = (false, false);
         let has_new_pass = budget.has_pass_after(day.booked_index);
         let on_passes = DeskKind::ALL.map(|kind| day.minutes_on_passes(kind));
@@ -242,12 +284,15 @@ fn charge_all(budget: &mut Budget, days: &mut [Wanted], terms: &Terms, cause: Ca
             shrunk.push(at);
         }
         if cause == Cause::NewTerms {
-            if !day.had_pass {
+            if format::charges_by_date(stamp.format) && !standing.is_over {
+                // The member did not agree to overage for this day, so any pass in hand pays first.
+                (day.pass_minutes, day.booked_index) = (*minutes, stamp.index);
+            } else if !day.had_pass {
                 day.pass_minutes = MinutesByKind::default();
             }
             budget.release(day, |budget, charge| {
                 let is_of_pass = matches!(charge.allowance.source, Source::Pass(_));
-                is_of_pass || budget.is_final(charge, terms.team)
+                is_of_pass || budget.is_final(charge, standing)
             });
         }
     }
@@ -258,17 +303,26 @@ fn charge_all(budget: &mut Budget, days: &mut [Wanted], terms: &Terms, cause: Ca
     let left = |budget: &Budget| Vec::from_iter(budget.0.iter().map(|it| it.left));
     let before = left(budget);
     for at in order {
-        budget.charge(&mut days[at].day, days[at].minutes, terms.team);
+        charge(budget, &mut days[at]);
     }
     let has_freed = left(budget)
         .iter()
         .zip(before)
         .any(|(now, before)| *now > before);
-    if has_freed || !shrunk.is_empty() || cause == Cause::NewTerms {
+    if has_freed
+        || !shrunk.is_empty()
+        || is_undone_in_part
+        || matches!(cause, Cause::NewTerms | Cause::Refund)
+    {
         // Days with a pass come last, so that the plan covers overage before it frees a pass. The second round uses what the first freed.
-        days.sort_by_key(|it| it.day.spends_a_pass());
+        days.sort_by_key(|it| {
+            (
+                it.day.spends_a_pass(),
+                cause == Cause::NewTerms && !it.is_over,
+            )
+        });
         for at in (0..days.len()).chain(0..days.len()) {
-            budget.charge(&mut days[at].day, days[at].minutes, terms.team);
+            charge(budget, &mut days[at]);
         }
     }
 }

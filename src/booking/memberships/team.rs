@@ -3,6 +3,7 @@
 use super::allowance::{self, Allowance};
 use crate::{
     accounts::account::User,
+    format::Added,
     ids::{TeamId, TeamInvitationId, UserId, ZoneId},
     instant::{DAY_MS, Instant},
     keys,
@@ -69,6 +70,16 @@ pub struct TeamMembership {
     pub is_manager: bool,
     /// Managers see no booking that ended before this.
     pub joined_at: Instant,
+    /// The log index of joining.
+    pub joined_index: Added<9, u64>,
+}
+
+/// A user who has left a team, which may still pay for some of their bookings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FormerMember {
+    pub user: UserId,
+    /// The last membership and its end, unless that was before format 9.
+    pub ended: Option<(TeamMembership, Instant)>,
 }
 
 /// A manager's invitation. It admits nobody to the cluster: only an account with this address can accept it.

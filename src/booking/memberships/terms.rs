@@ -1,20 +1,23 @@
 //! A member's terms in one month: the plan and team of that month, with the allowances that they had then.
 //!
 //! A change of plan, team or allowances holds from the start of the current month. The former value is stored under the month before,
-//! so the value for any month is the first one stored under that month or a later one, and else the present one.
+//! so the value for any month is the first one stored under that month or a later one, and else the present one. New
+//! allowances that begin with the next month leave the former ones under the current month.
 
 use super::{allowance::Allowance, plan::MembershipPlan, team::Team};
 use crate::{
     accounts::account::User,
-    ids::{MembershipPlanId, TeamId, UserId},
+    format::{self, Added},
+    ids::{MembershipPlanId, SpaceId, TeamId, UserId, ZoneId},
     instant::Instant,
     keys,
-    spaces::desk_kind::DeskKind,
+    spaces::{calendar::LocalDate, desk_kind::DeskKind},
     statistics::Month,
     store::Store,
     text::Name,
 };
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// A change of plan that takes effect on the first of a month.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,6 +29,35 @@ pub struct NextPlan {
     pub starts_at: Instant,
 }
 
+/// A change of team that takes effect on the first of a month.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NextTeam {
+    /// `None` leaves the present team.
+    pub team: Option<TeamId>,
+    pub is_manager: bool,
+    pub from: Month,
+    pub starts_at: Instant,
+}
+
+/// The calendar as the proposer of a command saw it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Timing {
+    /// The latest date that has begun in any space.
+    pub today: LocalDate,
+    /// Set if the command's new terms are to begin with the next month: when that begins.
+    pub postponed_until: Option<Instant>,
+}
+
+impl Timing {
+    /// The one with the longest encoding.
+    pub(crate) fn longest() -> Timing {
+        Timing {
+            today: LocalDate::new(9_999, 12, 31).expect("it is a date"),
+            postponed_until: Some(Instant::MAX),
+        }
+    }
+}
+
 /// An administrator's change of a user's team and next plan. A `None` leaves its field unchanged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MembershipChange {
@@ -33,6 +65,7 @@ pub struct MembershipChange {
     pub team: Option<Option<TeamId>>,
     pub manages_team: Option<bool>,
     pub next_plan: Option<Option<NextPlan>>,
+    pub next_team: Added<9, Option<NextTeam>>,
 }
 
 /// The part of a plan or a team that a month's figures depend on.
@@ -41,6 +74,42 @@ pub struct Grant {
     pub name: Name,
     pub allowances: Vec<Allowance>,
     pub charges_guests: bool,
+    pub access: Added<9, Access>,
+}
+
+/// The rest of a plan's terms, which no charge depends on.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Access {
+    spaces: BTreeSet<SpaceId>,
+    zones: BTreeSet<ZoneId>,
+    kinds: BTreeSet<DeskKind>,
+    hours_per_month: Option<u16>,
+}
+
+impl Grant {
+    /// All terms of a plan, as far as a format stores them.
+    pub(crate) fn of_plan(plan: &MembershipPlan, format: u32) -> Grant {
+        Grant {
+            access: Added(format::stores_sales(format).then(|| Access::of(plan))),
+            ..plan.clone().into()
+        }
+    }
+
+    #[must_use]
+    pub fn charges_like(&self, other: &Grant) -> bool {
+        (&self.allowances, self.charges_guests) == (&other.allowances, other.charges_guests)
+    }
+}
+
+impl Access {
+    fn of(plan: &MembershipPlan) -> Access {
+        Access {
+            spaces: plan.spaces.clone(),
+            zones: plan.zones.clone(),
+            kinds: plan.kinds.clone(),
+            hours_per_month: plan.hours_per_month,
+        }
+    }
 }
 
 impl From<MembershipPlan> for Grant {
@@ -49,6 +118,7 @@ impl From<MembershipPlan> for Grant {
             charges_guests: plan.charges_guests.0.is_some(),
             allowances: plan.allowances.0.unwrap_or_default(),
             name: plan.name,
+            access: Added(None),
         }
     }
 }
@@ -59,6 +129,7 @@ impl From<Team> for Grant {
             name: team.name,
             allowances: team.allowances,
             charges_guests: false,
+            access: Added(None),
         }
     }
 }
@@ -78,10 +149,10 @@ impl Terms {
     /// fill, have the terms of its first month.
     #[must_use]
     pub fn of(store: &dyn Store, user: &User, month: Month) -> Terms {
-        let month = month.max(Month::in_utc_at(user.created_at));
+        let month = month.max(user.first_month());
         let (plan, team) = keys::FORMER_MEMBERSHIP
             .first_from(store, user.id, month)
-            .unwrap_or_else(|| (user.plan_in(month), user.team()));
+            .unwrap_or_else(|| (user.plan_in(month), user.team_in(month)));
         let plan = plan.or_else(|| default_plan_in(store, month));
         let of_plan = plan.and_then(|id| plan_grant(store, id, month));
         let of_team = team.and_then(|id| team_grant(store, id, month));
@@ -116,17 +187,33 @@ impl User {
             _ => self.plan.0,
         }
     }
+
+    /// The user's team in the current month or a later one.
+    #[must_use]
+    pub fn team_in(&self, month: Month) -> Option<TeamId> {
+        match self.next_team.0 {
+            Some(next) if next.from <= month => next.team,
+            _ => self.team(),
+        }
+    }
+
+    /// The month in which the account was made.
+    #[must_use]
+    pub fn first_month(&self) -> Month {
+        let in_utc = || Month::in_utc_at(self.created_at);
+        self.joined_on.0.map_or_else(in_utc, Month::of)
+    }
 }
 
-/// The plan of the users who have none.
+/// The plan of the users who have none, in the current month or a later one.
 #[must_use]
-pub fn default_plan(store: &dyn Store) -> Option<MembershipPlanId> {
-    keys::settings::read(store, |it| it.default_plan.0)
+pub fn default_plan(store: &dyn Store, month: Month) -> Option<MembershipPlanId> {
+    keys::settings::read(store, |it| it.default_plan_in(month))
 }
 
 pub(crate) fn default_plan_in(store: &dyn Store, month: Month) -> Option<MembershipPlanId> {
     let former = keys::FORMER_MEMBERSHIP.first_from(store, UserId::NOBODY, month);
-    former.map_or_else(|| default_plan(store), |(plan, _)| plan)
+    former.map_or_else(|| default_plan(store, month), |(plan, _)| plan)
 }
 
 /// A plan as it was in a month, even if it has been deleted since.
@@ -134,6 +221,30 @@ pub(crate) fn default_plan_in(store: &dyn Store, month: Month) -> Option<Members
 pub fn plan_grant(store: &dyn Store, id: MembershipPlanId, month: Month) -> Option<Grant> {
     let former = keys::FORMER_PLAN.first_from(store, id, month);
     former.or_else(|| keys::MEMBERSHIP_PLAN.get(store, id).map(Grant::from))
+}
+
+/// As [`plan_grant`], with all of the plan's terms.
+#[must_use]
+pub fn plan_as_of(store: &dyn Store, id: MembershipPlanId, month: Month) -> Option<MembershipPlan> {
+    let present = keys::MEMBERSHIP_PLAN.get(store, id);
+    let Some(former) = keys::FORMER_PLAN.first_from(store, id, month) else {
+        return present;
+    };
+    let access = former.access.0.or(present.as_ref().map(Access::of));
+    let access = access.unwrap_or_default();
+    Some(MembershipPlan {
+        id,
+        name: former.name,
+        spaces: access.spaces,
+        zones: access.zones,
+        kinds: access.kinds,
+        hours_per_month: access.hours_per_month,
+        allowances: Added(Some(former.allowances).filter(|it| !it.is_empty())),
+        charges_guests: Added(former.charges_guests.then_some(())),
+        future_members: Added(None),
+        members: 0,
+        version: 0,
+    })
 }
 
 /// A team as it was in a month, even if it has been deleted since.

@@ -67,6 +67,7 @@ pub struct BookingDetails {
     pub time_zone: TimeZoneName,
     /// The reason for its cancellation, or the notice of the bulk cancel that cancelled it.
     pub notice: Option<Notice>,
+    pub waiver_reason: Option<Notice>,
     pub title: Option<Title>,
     /// `None` also where the guest's data has been erased.
     pub guest: Option<StoredGuest>,
@@ -92,6 +93,7 @@ pub fn booking_details(
         reason,
         answers,
         request_token,
+        waiver_reason,
     } = keys::booking_info::get(store, &booking);
     let mut attendees = super::attendees(store, &booking);
     let bulk_notice =
@@ -108,6 +110,7 @@ pub fn booking_details(
         guest: guest.filter(|_| is(Holder) || is(Guest)),
         notice: (reason.filter(|_| sees_reason))
             .or(bulk_notice.filter(|_| is(Holder) || is(Colleague))),
+        waiver_reason: waiver_reason.0.filter(|_| is(Holder)),
         answers: answers.0.filter(|_| sees_answers).unwrap_or_default(),
         attendees,
         booking,

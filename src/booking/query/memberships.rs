@@ -8,7 +8,7 @@ use crate::{
         month,
         pass::Pass,
         plan::MembershipPlan,
-        team::{Team, TeamInvitation},
+        team::{FormerMember, Team, TeamInvitation},
         terms::default_plan,
     },
     spaces::layout::Desk,
@@ -50,7 +50,7 @@ pub fn desks_of_owner(store: &dyn Store, user: UserId) -> Vec<Desk> {
 #[must_use]
 pub fn plan_in_month(store: &dyn Store, user: UserId, month: Month) -> Option<MembershipPlan> {
     let own = keys::USER.get(store, user)?.plan_in(month);
-    membership_plan(store, own.or_else(|| default_plan(store))?)
+    membership_plan(store, own.or_else(|| default_plan(store, month))?)
 }
 
 #[must_use]
@@ -111,10 +111,8 @@ pub fn has_charges(store: &dyn Store, user: UserId, month: Month) -> bool {
     keys::SETTLED_MONTH.get(store, (month, user)).is_some()
 }
 
-/// Whether an erased user had a plan, the default plan or a team in a month.
+/// The users who have left a team. Some may have joined it again.
 #[must_use]
-pub fn had_membership(store: &dyn Store, user: UserId, month: Month) -> bool {
-    let has_default = || crate::memberships::terms::default_plan_in(store, month).is_some();
-    let former = keys::FORMER_MEMBERSHIP.first_from(store, user, month);
-    former.is_some_and(|both| both != (None, None) || has_default())
+pub fn former_members(store: &dyn Store, team: TeamId) -> Vec<FormerMember> {
+    keys::FORMER_MEMBER.all_of(store, team)
 }

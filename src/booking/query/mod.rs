@@ -52,7 +52,7 @@ pub use meetings::{
     is_kept_for_teams, is_open_to_requests, may_extend, visitor, visitors_of, visitors_within,
 };
 pub use memberships::{
-    booked_in_month_ms, desks_of_owner, had_membership, has_charges, invitations_of_team,
+    booked_in_month_ms, desks_of_owner, former_members, has_charges, invitations_of_team,
     members_of_team, membership_plan, membership_plans, pass, passes, plan_in_month, plan_of_user,
     team, team_invitation, team_invitations_to, teams,
 };
@@ -103,7 +103,7 @@ use crate::{
     ledger::Totals,
     reply::Reply,
     secret::KeySecret,
-    settings::Settings,
+    settings::{Settings, USUAL_INVOICE_NAMES_DAYS},
     statistics::{Counts, Month},
     store::Store,
 };
@@ -137,6 +137,9 @@ pub fn settings_in_force(store: &dyn Store, format: u32) -> Settings {
         && keys::HEAD.get_or_default(store).totals.users == 0
     {
         settings.refuse_common_passwords.0.get_or_insert(true);
+        if format::stores_sales(format) {
+            (settings.invoice_names_days.0).get_or_insert(USUAL_INVOICE_NAMES_DAYS);
+        }
     }
     settings
 }

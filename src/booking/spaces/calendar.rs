@@ -105,6 +105,18 @@ impl LocalDate {
         LocalDate::new(u16::try_from(year).ok()?, narrow(month)?, narrow(day)?).ok()
     }
 
+    /// The date before; `None` for the first of the calendar.
+    #[must_use]
+    pub fn previous(self) -> Option<LocalDate> {
+        LocalDate::from_days(self.days_since_epoch().checked_sub(1)?)
+    }
+
+    /// The date with this [number](Self::days_since_epoch).
+    #[must_use]
+    pub fn from_days(days: u32) -> Option<LocalDate> {
+        LocalDate::new(1970, 1, 1).ok()?.plus_days(days)
+    }
+
     /// The day of the week: 0 is Monday, 6 is Sunday.
     #[must_use]
     pub fn weekday(self) -> u8 {

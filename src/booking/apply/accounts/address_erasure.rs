@@ -98,6 +98,7 @@ impl Entry<'_> {
             let name = ERASED_NAME.parse().expect("it is a name");
             (guest.person, guest.emailed) = (Guest { name, email: None }, false);
             keys::booking_info::put(self.store, &booking, &info);
+            self.forget_customer_of(&booking);
         }
         self.commit_version(booking);
     }

@@ -14,6 +14,7 @@ use crate::{
     mail::Preferences,
     reply::{Kind, Outcome, Refusal},
     secret::{PasswordHash, TokenHash},
+    statements::line::Contact,
     text::{DisplayName, Email},
 };
 
@@ -72,6 +73,8 @@ impl Entry<'_> {
             note: Added(None),
             next_plan: Added(None),
             team: Added(None),
+            next_team: Added(None),
+            joined_on: Added(format::stores_sales(self.stamp.format).then(|| self.today())),
         };
         keys::USER.save(self.store, &user);
         self.index_staff(&user);
@@ -236,11 +239,15 @@ impl Entry<'_> {
         let user = keys::USER
             .get(self.store, id)
             .ok_or(Refusal::NotFound(Kind::User))?;
+        let contact = (user.status != UserStatus::Erased).then(|| Contact::from(&user));
         self.erase(user);
         self.leave_all_lists(id);
         let (bookings_cancelled, has_more_bookings) = self.cancel_upcoming(id);
         if !has_more_bookings {
             keys::PREFERENCES.put_unless_default(self.store, id, &Preferences::default());
+        }
+        if let Some(contact) = contact {
+            self.keep_names(id, &contact);
         }
         let has_more_info = self.erase_booking_info_of(id) | self.erase_from_meetings(id);
         Ok(Outcome::Erased {

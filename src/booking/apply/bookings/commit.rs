@@ -43,6 +43,7 @@ impl Entry<'_> {
         self.occupy(booking);
         self.update_history(None, Some(booking));
         self.count(booking);
+        self.update_statements(booking);
         self.totals().bookings += 1;
         if has_event {
             self.record_booked(booking);
@@ -72,6 +73,10 @@ impl Entry<'_> {
         self.update_history(Some(old), Some(new));
         self.recount(old, new);
         self.mark_change_unsettled(old, new);
+        if (old.local, old.interval) != (new.local, new.interval) {
+            self.update_statements(old);
+        }
+        self.update_statements(new);
         new.version += 1;
         new.index = self.stamp.index;
         keys::BOOKING.save(self.store, new);
@@ -84,6 +89,13 @@ impl Entry<'_> {
         booking.version += 1;
         keys::BOOKING.save(self.store, &booking);
         self.record_details_changed(&booking);
+    }
+
+    /// Stores a booking with another waiver. Its index stays, since that says when a no-show was released. The caller settles it.
+    pub(in crate::apply) fn commit_waiver(&mut self, booking: &mut Booking) {
+        self.commit_version(booking.clone());
+        booking.version += 1;
+        self.update_statements(booking);
     }
 
     pub(in crate::apply) fn record_details_changed(&mut self, booking: &Booking) {
@@ -102,7 +114,7 @@ impl Entry<'_> {
         if booking.is_active() {
             self.remove_from_user(booking);
         }
-        self.freeze_charges(booking);
+        self.keep_anonymous(booking);
         self.update_history(Some(booking), None);
         keys::BOOKING_OF_USER.remove(self.store, (booking.user, booking.id));
         booking.user = UserId::NOBODY;
@@ -118,6 +130,8 @@ impl Entry<'_> {
         self.recount(old, &new);
         keys::BOOKING.save(self.store, &new);
         self.mark_new_dates(old, &new);
+        self.update_statements(old);
+        self.update_statements(&new);
     }
 
     fn announce(&mut self, transition: Transition, old: &Booking, new: &Booking) {

@@ -7,6 +7,7 @@ use crate::{
         booking::{Booking, Hold},
         info::{BookingInfo, NewInfo},
         judge::{Admitted, check_coherent, guests::check_capacity},
+        origin::Origin,
     },
     command::Placement,
     format::Added,
@@ -60,17 +61,33 @@ impl Entry<'_> {
         placement: &Placement,
         info: Option<NewInfo>,
     ) -> Result<Outcome, Refusal> {
+        self.create_booking_as(None, for_user, desk, placement, info)
+            .map(Outcome::Booking)
+    }
+
+    /// With an origin, the caller is known to have the right to it.
+    pub(in crate::apply) fn create_booking_as(
+        &mut self,
+        origin: Option<Origin>,
+        for_user: Option<UserId>,
+        desk: DeskId,
+        placement: &Placement,
+        info: Option<NewInfo>,
+    ) -> Result<Booking, Refusal> {
         check_coherent(placement)?;
         let seated = Seated::of(for_user, info.as_ref().is_some_and(|it| it.guest.is_some()));
-        let admitted =
-            Admission::of_new(self.view(), self.actor, seated, desk)?.admit(desk, placement)?;
+        let mut admission = Admission::of_new(self.view(), self.actor, seated, desk)?;
+        if let Some(origin) = origin {
+            admission = admission.with_origin(origin);
+        }
+        let admitted = admission.admit(desk, placement)?;
         if let Some(info) = &info {
             let attendees = info.attendees.0.as_deref().unwrap_or_default();
             check_answers(info.answers.0.as_deref())?;
             check_people(attendees)?;
             check_capacity(self.store, desk, attendees.len())?;
         }
-        Ok(Outcome::Booking(self.create(&admitted, Draft::with(info))))
+        Ok(self.create(&admitted, Draft::with(info)))
     }
 
     /// Makes a booking, and charges it.
@@ -115,12 +132,13 @@ impl Entry<'_> {
             accepted: Added(None),
             approval: Added(admitted.needs_approval.then_some(Approval::Pending)),
             unavailable: Added(None),
+            waived_minutes: Added(None),
         };
         self.commit_new(&booking, !policy.is_history);
         self.note_request(&booking);
         if policy.is_history {
             self.mark_unsettled(&booking, Cause::Other);
-        } else if admitted.is_charged {
+        } else if admitted.is_charged || policy.exceeds_allowances {
             self.mark_unsettled(&booking, Cause::Booked(self.stamp.index));
             self.charge_marked();
         }
@@ -131,6 +149,7 @@ impl Entry<'_> {
             attendees,
         }) = draft.info
         else {
+            self.record_customer(&booking);
             return booking;
         };
         let info = BookingInfo {
@@ -139,8 +158,10 @@ impl Entry<'_> {
             reason: None,
             answers,
             request_token: Added(draft.request_token),
+            waiver_reason: Added(None),
         };
         keys::booking_info::put(self.store, &booking, &info);
+        self.record_customer(&booking);
         if let Some(token) = draft.request_token {
             keys::BOOKING_BY_REQUEST.put(self.store, token, &booking.id);
         }

@@ -8,7 +8,6 @@ use crate::{
     instant::Instant,
     keys,
     query::{self, StartCursor},
-    reply::{Outcome, Refusal},
 };
 
 /// How many bookings one step indexes.
@@ -51,15 +50,15 @@ impl Entry<'_> {
     }
 
     /// Indexes the next bookings. The last step has all spaces reviewed, because older formats marked no booking.
-    pub(in crate::apply) fn index_some_history(&mut self) -> Result<Outcome, Refusal> {
-        self.require_system()?;
+    pub(in crate::apply) fn index_some_history(&mut self) {
         if query::is_history_indexed(self.store) {
-            return Ok(Outcome::Done);
+            return;
         }
         let done = keys::HISTORY_PROGRESS.get(self.store).flatten();
         let bookings = keys::BOOKING.list(self.store, done, STEP_BOOKINGS);
         for booking in &bookings {
             self.update_history(None, Some(booking));
+            self.record_former_booking(booking);
             let group = booking.group.and_then(|id| keys::GROUP.get(self.store, id));
             if let Some(group) = group.filter(|it| it.bookings().next() == Some(booking.id))
                 && let Some(interval) = query::group_interval(self.store, &group)
@@ -74,7 +73,6 @@ impl Entry<'_> {
                 self.begin_review(space.id);
             }
         }
-        Ok(Outcome::Done)
     }
 }
 

@@ -56,10 +56,12 @@ impl Entry<'_> {
         let id = desk.id;
         if let Some(user) = desk.owner() {
             keys::DESK_OF_OWNER.remove(self.store, (user, id));
+            self.end_assignment(user, &desk, true);
             self.note(Identity::DeskUnassigned { user, desk: id });
         }
         if let Some(user) = owner {
             keys::DESK_OF_OWNER.insert(self.store, (user, id));
+            self.begin_assignment(user, &desk);
             self.note(Identity::DeskAssigned { user, desk: id });
         }
         let from_now_on = Interval::new(self.now(), Instant::MAX).into_iter();

@@ -13,17 +13,21 @@ use crate::{
         pending_work::{Affected, PendingWork},
     },
     memberships::{
-        charges::{Cover, Source},
+        anonymous,
+        charges::Source,
         month::{self, Booked},
-        settlement::{Cause, SettledMonth, settle},
+        saved::SavedDay,
+        settlement::{Cause, Occasion, SettledMonth, Settlement, settle},
     },
+    statements::line::Payer,
     statistics::Month,
+    store::Store,
 };
 
 /// How many users are read at a time in search of those whose allowances have changed.
 const USERS_PER_STEP: usize = 64;
 /// The work of settling one member's month, in the checks by which the work of a log entry is bounded.
-const CHECKS_PER_MONTH: usize = 2;
+pub(super) const CHECKS_PER_MONTH: usize = 2;
 
 impl Entry<'_> {
     /// Notes that the months of a booking must be settled.
@@ -43,7 +47,9 @@ impl Entry<'_> {
 
     /// As [`Self::mark_unsettled`], for a booking that was changed under the rules.
     pub(in crate::apply) fn mark_change_unsettled(&mut self, old: &Booking, new: &Booking) {
-        if (Booked::from(old), old.is_active()) == (Booked::from(new), new.is_active()) {
+        // A waiver is settled where it is made.
+        let place = |it: &Booking| (it.kind(), it.interval, it.local, it.is_active());
+        if place(old) == place(new) {
             return;
         }
         if old.is_active() {
@@ -73,34 +79,36 @@ impl Entry<'_> {
 
     /// Brings the charges of the marked months up to date.
     pub(in crate::apply) fn charge_marked(&mut self) {
-        for (month, cause) in std::mem::take(&mut self.unsettled) {
-            let settlement = settle(self.store, month, cause, &|_| {});
-            for (allowance, cover, difference) in settlement.changes() {
-                if let (Source::Team(team), Cover::Included, ..0) =
-                    (allowance.source, cover, difference)
-                {
-                    self.refunded.push((team, month.1));
+        for (key, cause) in std::mem::take(&mut self.unsettled) {
+            match cause {
+                Cause::NewTerms if format::charges_by_date(self.stamp.format) => {
+                    self.settle_new_terms(key);
                 }
+                _ => self.settle_and_refund(key, cause, &[]),
             }
         }
     }
 
-    /// As [`Self::charge_marked`], and lets the members of a team use what it has got back.
-    pub(in crate::apply) fn settle_marked(&mut self) {
-        self.charge_marked();
-        let mut teams = std::mem::take(&mut self.refunded);
-        teams.sort_unstable();
-        teams.dedup();
-        // What the team got back covers its overage first. A colleague may be waiting for the rest.
-        for (team, month) in teams {
-            let sum = keys::TEAM_MONTH
-                .get(self.store, (month, team))
-                .unwrap_or_default();
-            if sum.keys().any(|(_, cover)| *cover != Cover::Included) {
-                self.resettle(Affected::Team(team), month, None);
+    /// Settles a member's month, and notes whose statements that changes.
+    pub(super) fn settle_month(
+        &mut self,
+        key: (UserId, Month),
+        cause: Cause,
+        saved: &[SavedDay],
+    ) -> Settlement {
+        let occasion = Occasion {
+            stamp: self.stamp,
+            cause,
+            saved,
+        };
+        let settlement = settle(self.store, key, occasion, &|_| {});
+        for (allowance, ..) in settlement.changes() {
+            self.mark_changed(Payer::Member(key.0), key.1);
+            if let Source::Team(team) = allowance.source {
+                self.mark_changed(Payer::Team(team), key.1);
             }
-            self.retry_waits_later(Some(team));
         }
+        settlement
     }
 
     /// Notes that a user has new terms from a month on. Returns the number of months that this touches.
@@ -109,8 +117,12 @@ impl Entry<'_> {
             return 0;
         }
         let months = month::booked_from(self.store, user, from);
-        self.unsettled
-            .extend(months.iter().map(|month| ((user, *month), Cause::NewTerms)));
+        for month in &months {
+            let marked = ((user, *month), Cause::NewTerms);
+            if !format::charges_by_date(self.stamp.format) || !self.unsettled.contains(&marked) {
+                self.unsettled.push(marked);
+            }
+        }
         months.len()
     }
 
@@ -121,12 +133,20 @@ impl Entry<'_> {
         from: Month,
         mut after: Option<UserId>,
     ) {
-        let default_plan = crate::memberships::terms::default_plan(self.store);
-        let is_affected = |user: &User| match whose {
-            Affected::Team(team) => user.team() == Some(team),
-            Affected::Plan(plan) => [user.plan.0, user.plan_in(Month::LAST)]
-                .into_iter()
-                .any(|own| own == plan || own.or(default_plan) == plan),
+        let is_by_date = format::charges_by_date(self.stamp.format);
+        let defaults = keys::settings::read(self.store, |it| {
+            [from, Month::LAST].map(|month| it.default_plan_in(month))
+        });
+        let is_affected = |store: &dyn Store, user: &User| match whose {
+            Affected::Team(team) => {
+                [user.team(), user.team_in(Month::LAST)].contains(&Some(team))
+                    || is_by_date && keys::FORMER_MEMBER.get(store, (team, user.id)).is_some()
+            }
+            Affected::Plan(plan) => {
+                let has = |own: Option<_>| own == plan || own.is_none() && defaults.contains(&plan);
+                user.status != UserStatus::Erased
+                    && (has(user.plan.0) || has(user.plan_in(Month::LAST)))
+            }
         };
         loop {
             let users = keys::USER.list(self.store, after, USERS_PER_STEP);
@@ -135,12 +155,16 @@ impl Entry<'_> {
                 if self.promotion.is_exhausted() {
                     return self.defer(&PendingWork::Resettle { whose, from, after });
                 }
-                if user.status != UserStatus::Erased && is_affected(user) {
+                if is_affected(self.store, user) {
                     let months = self.mark_new_terms(user.id, from);
                     self.promotion.spend_checks(months * CHECKS_PER_MONTH, 0);
                     // The waitlist is tried when all are settled.
                     for (month, cause) in std::mem::take(&mut self.unsettled) {
-                        settle(self.store, month, cause, &|_| {});
+                        if is_by_date && matches!(whose, Affected::Plan(_)) {
+                            self.settle_and_refund(month, cause, &[]);
+                        } else {
+                            self.settle_month(month, cause, &[]);
+                        }
                     }
                 }
                 after = Some(user.id);
@@ -159,16 +183,29 @@ impl Entry<'_> {
         }
     }
 
-    /// Call this for a booking that becomes anonymous, once it is off its user's sheets. Nothing is given back, and a month's charges
-    /// are deleted with its last booking.
-    pub(in crate::apply) fn freeze_charges(&mut self, booking: &Booking) {
+    /// Call this for a booking that becomes anonymous, once it is off its user's sheets. Nothing is given back.
+    pub(in crate::apply) fn keep_anonymous(&mut self, booking: &Booking) {
         if !format::has_allowances(self.stamp.format) {
             return;
         }
-        let user = booking.user;
+        let (user, booked, mut is_charged) =
+            (booking.user, Booked::from(booking), booking.is_active());
         if booking.released_at.is_some() {
-            keys::CHARGED_NO_SHOW.delete(self.store, (user, (booking.interval.ends(), booking.id)));
+            let key = (user, (booking.interval.ends(), booking.id));
+            is_charged = keys::CHARGED_NO_SHOW.get(self.store, key).is_some();
+            keys::CHARGED_NO_SHOW.delete(self.store, key);
         }
+        if !format::stores_sales(self.stamp.format) {
+            return self.freeze_charges(booking);
+        }
+        for month in booked.months().filter(|_| is_charged) {
+            anonymous::keep(self.store, user, month, &booked, self.stamp);
+        }
+    }
+
+    /// Format 8 deletes a month's charges with its last booking.
+    fn freeze_charges(&mut self, booking: &Booking) {
+        let user = booking.user;
         for month in Booked::from(booking).months() {
             let Some(settled) = keys::SETTLED_MONTH.get(self.store, (month, user)) else {
                 continue;

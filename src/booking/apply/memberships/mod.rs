@@ -2,14 +2,17 @@
 
 mod assignments;
 mod charging;
+mod next_terms;
 mod passes;
 mod plans;
+mod refunds;
+mod saved;
 mod team_managers;
 mod teams;
 mod terms;
 
 use super::Entry;
-use crate::format;
+use crate::format::{self, Added};
 use crate::{
     accounts::account::User,
     keys,
@@ -59,8 +62,9 @@ impl Entry<'_> {
                 user,
                 allowance,
                 expires_on,
+                details,
                 ..
-            } => self.give_pass(user, allowance, expires_on),
+            } => self.give_pass(user, allowance, expires_on, details.0),
             MembershipCommand::RemovePass { user, pass, .. } => self.remove_pass(user, pass),
         }
     }
@@ -72,20 +76,26 @@ impl Entry<'_> {
             let (month, last) = (self.month(), (user.plan.0, user.team()));
             keys::FORMER_MEMBERSHIP.keep_before(self.store, user.id, month.next(), &last);
         }
+        self.end_plan(user.id, self.today());
         self.set_plan(user, None);
         let nothing = MembershipChange {
             team: Some(None),
             manages_team: None,
             next_plan: Some(None),
+            next_team: Added(Some(None)),
         };
         self.change_membership(user, &nothing);
         for pass in keys::PASS.all_of(self.store, user.id) {
+            self.record_pass(&pass, None);
             keys::PASS.delete(self.store, (user.id, pass.id));
         }
         // The index is empty in format 6.
         for desk in keys::DESK_OF_OWNER.all_of(self.store, user.id) {
-            let desk = keys::DESK.get(self.store, desk);
-            self.set_owner(desk.expect("the index of assigned desks names them"), None);
+            let desk = keys::DESK
+                .get(self.store, desk)
+                .expect("the index of assigned desks names them");
+            self.end_assignment(user.id, &desk, false);
+            self.set_owner(desk, None);
         }
     }
 }

@@ -4,12 +4,14 @@ use crate::{
     accounts::{account::UserStatus, identity::Identity},
     apply::{Entry, full},
     authorization::Authority,
+    format::Added,
     ids::{PassId, UserId},
     instant::DAY_MS,
     keys,
     memberships::{
         allowance::{self, Allowance},
-        pass::{MAX_PASSES, Pass},
+        pass::{MAX_PASSES, Pass, PassDetails},
+        saved::UNDO_TERMS_WITHIN_MS,
     },
     reply::{Invalid, Kind, Outcome, Refusal},
     spaces::calendar::LocalDate,
@@ -31,6 +33,7 @@ impl Entry<'_> {
         user: UserId,
         allowance: Allowance,
         expires_on: Option<LocalDate>,
+        details: Option<PassDetails>,
     ) -> Result<Outcome, Refusal> {
         self.require_pass_giver()?;
         let account = keys::USER.get(self.store, user);
@@ -55,8 +58,10 @@ impl Entry<'_> {
             expires_on,
             used: 0,
             created_at: self.now(),
+            name: Added(details.as_ref().and_then(|it| it.name.clone())),
         };
         keys::PASS.save(self.store, &pass);
+        self.record_pass(&pass, details.map(|it| it.given_on));
         self.note(Identity::PassGiven {
             user,
             pass: pass.id,
@@ -67,9 +72,15 @@ impl Entry<'_> {
 
     pub(super) fn remove_pass(&mut self, user: UserId, pass: PassId) -> Result<Outcome, Refusal> {
         self.require_pass_giver()?;
-        keys::PASS
+        let old = keys::PASS
             .get(self.store, (user, pass))
             .ok_or(Refusal::NotFound(Kind::Pass))?;
+        self.record_pass(&old, None);
+        // The date may not have ended everywhere, and an Undo must work on a pass for today.
+        let is_new = self.now().ms_since(old.created_at) <= UNDO_TERMS_WITHIN_MS;
+        if old.used == 0 && (is_new || old.expires_on.is_none_or(|last| self.today() <= last)) {
+            self.take_sale_back(&old);
+        }
         keys::PASS.delete(self.store, (user, pass));
         self.note(Identity::PassRemoved { user, pass });
         Ok(Outcome::Done)

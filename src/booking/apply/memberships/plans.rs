@@ -11,7 +11,7 @@ use crate::{
     },
     memberships::{
         plan::{MAX_PLANS, MembershipPlan, PlanChange},
-        terms::{Grant, default_plan},
+        terms::Grant,
     },
     reply::{Kind, Outcome, Refusal},
     statistics::Month,
@@ -67,20 +67,17 @@ impl Entry<'_> {
             self.note(Identity::PlanSaved { plan: plan.id });
             let is_in_use = plan.members > 0
                 || plan.future_members.0.is_some()
-                || default_plan(self.store) == Some(plan.id);
+                || self.is_default_plan(plan.id);
+            let [before, after] = [&old, &plan].map(|it| Grant::of_plan(it, self.stamp.format));
             if id.is_some() && format::has_allowances(self.stamp.format) {
-                let month = self.month();
-                keys::FORMER_PLAN.keep_before(
-                    self.store,
-                    plan.id,
-                    month,
-                    &Grant::from(old.clone()),
-                );
+                self.keep_grant(&keys::FORMER_PLAN, plan.id, &before, &after);
             }
-            if is_in_use
-                && (&plan.allowances, plan.charges_guests) != (&old.allowances, old.charges_guests)
-            {
-                self.resettle(Affected::Plan(Some(plan.id)), self.month(), None);
+            if is_in_use && !before.charges_like(&after) {
+                self.resettle(
+                    Affected::Plan(Some(plan.id)),
+                    self.first_month_of_terms(),
+                    None,
+                );
             }
             if is_in_use && keys::WAIT.list(self.store, None, 1).pop().is_some() {
                 let (plan, after) = (plan.id, None);
@@ -90,6 +87,15 @@ impl Entry<'_> {
         Ok(Outcome::MembershipPlan(plan))
     }
 
+    /// Whether it is the default plan now or from the next month.
+    fn is_default_plan(&self, id: MembershipPlanId) -> bool {
+        let month = self.month();
+        keys::settings::read(self.store, |it| {
+            [month, Month::LAST].map(|month| it.default_plan_in(month))
+        })
+        .contains(&Some(id))
+    }
+
     pub(super) fn delete_plan(&mut self, id: MembershipPlanId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let plan = self.membership_plan(id)?;
@@ -97,11 +103,15 @@ impl Entry<'_> {
         if members > 0 {
             return Err(Refusal::PlanInUse { members });
         }
-        if default_plan(self.store) == Some(id) {
+        if self.is_default_plan(id) {
             return Err(Refusal::PlanIsDefault);
         }
         if format::has_allowances(self.stamp.format) {
-            keys::FORMER_PLAN.put(self.store, (id, Month::LAST), &plan.into());
+            keys::FORMER_PLAN.put(
+                self.store,
+                (id, Month::LAST),
+                &Grant::of_plan(&plan, self.stamp.format),
+            );
         }
         keys::MEMBERSHIP_PLAN.delete(self.store, id);
         self.note(Identity::PlanDeleted { plan: id });

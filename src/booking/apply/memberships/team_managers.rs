@@ -73,11 +73,12 @@ impl Entry<'_> {
         let invitation = keys::TEAM_INVITATION.get(self.store, id).filter(is_own);
         let invitation = invitation.ok_or(Refusal::NotFound(Kind::Invite))?;
         // A member who could change teams at will could leave their allowances behind.
-        if user.team().is_some_and(|own| own != invitation.team) {
+        let has_next_team = self.postponed().is_some() && user.next_team.0.is_some();
+        if has_next_team || user.team().is_some_and(|own| own != invitation.team) {
             return Err(Refusal::AlreadyInTeam);
         }
         self.forget_team_invitation(&invitation);
-        self.set_team(&mut user, Some(invitation.team), None);
+        self.change_team(&mut user, Some(invitation.team));
         self.save_user(&mut user);
         Ok(Outcome::User(user))
     }
@@ -108,7 +109,14 @@ impl Entry<'_> {
         if user.team.0.is_some_and(|it| it.is_manager) {
             return Err(Refusal::Forbidden);
         }
-        self.set_team(&mut user, None, None);
+        // Staff may have chosen the member's next team.
+        if self
+            .postponed()
+            .is_some_and(|(next, _)| user.team_in(next) != Some(team))
+        {
+            return Ok(Outcome::Done);
+        }
+        self.change_team(&mut user, None);
         self.save_user(&mut user);
         Ok(Outcome::Done)
     }

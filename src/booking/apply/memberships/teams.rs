@@ -3,12 +3,12 @@
 use crate::{
     accounts::{account::User, identity::Identity},
     apply::{Entry, check_version, full},
-    format::Added,
-    ids::{TeamId, ZoneId},
+    format::{self, Added},
+    ids::{TeamId, UserId, ZoneId},
     keys::{self, pending_work::Affected},
     memberships::{
-        team::{MAX_TEAMS, Team, TeamChange, TeamMembership},
-        terms::Grant,
+        saved::UNDO_TERMS_WITHIN_MS,
+        team::{FormerMember, MAX_TEAMS, Team, TeamChange, TeamMembership},
     },
     reply::{Kind, Outcome, Refusal},
     statistics::Month,
@@ -74,12 +74,17 @@ impl Entry<'_> {
         self.note(Identity::TeamSaved { team: team.id });
         if id.is_none() {
             keys::TEAM_COUNT.put(self.store, &(count + 1));
+            self.begin_team_period(team.id);
             return Ok(team);
         }
-        let month = self.month();
-        keys::FORMER_TEAM.keep_before(self.store, team.id, month, &Grant::from(old.clone()));
+        self.keep_grant(
+            &keys::FORMER_TEAM,
+            team.id,
+            &old.clone().into(),
+            &team.clone().into(),
+        );
         if team.allowances != old.allowances {
-            self.resettle(Affected::Team(team.id), self.month(), None);
+            self.resettle(Affected::Team(team.id), self.first_month_of_terms(), None);
         }
         self.retry_waits_later((team.zones == old.zones).then_some(team.id));
         Ok(team)
@@ -88,11 +93,12 @@ impl Entry<'_> {
     pub(super) fn delete_team(&mut self, id: TeamId) -> Result<Outcome, Refusal> {
         self.require_admin()?;
         let team = self.team(id)?;
-        if team.members > 0 {
-            return Err(Refusal::TeamInUse {
-                members: team.members,
-            });
+        let future = keys::FUTURE_MEMBER.all_of(self.store, id).len();
+        let members = team.members + u32::try_from(future).unwrap_or(0);
+        if members > 0 {
+            return Err(Refusal::TeamInUse { members });
         }
+        self.end_team_period(id);
         for invitation in keys::INVITATION_OF_TEAM.all_of(self.store, id) {
             self.remove_team_invitation(invitation);
         }
@@ -129,12 +135,21 @@ impl Entry<'_> {
         team: Option<TeamId>,
         is_manager: Option<bool>,
     ) {
-        let old = user.team.0;
+        self.set_team_from(user, team, is_manager, self.month());
+    }
+
+    pub(super) fn set_team_from(
+        &mut self,
+        user: &mut User,
+        team: Option<TeamId>,
+        is_manager: Option<bool>,
+        from: Month,
+    ) {
+        let (old, is_by_date) = (user.team.0, format::charges_by_date(self.stamp.format));
         let kept = old.filter(|it| Some(it.team) == team);
         let new = team.map(|team| TeamMembership {
-            team,
             is_manager: is_manager.unwrap_or(kept.is_some_and(|it| it.is_manager)),
-            joined_at: kept.map_or(self.now(), |it| it.joined_at),
+            ..kept.unwrap_or_else(|| self.joining(user.id, team))
         });
         if new == old {
             return;
@@ -143,11 +158,18 @@ impl Entry<'_> {
             self.withdraw_team_invitations_by(user.id, old.team);
         }
         if kept.is_none() {
-            self.begin_new_terms(user, self.month());
+            self.begin_new_terms(user, from);
             self.withdraw_team_invitations_to(user, [user.team(), team]);
             if let Some(old) = old {
                 keys::MEMBER_OF_TEAM.remove(self.store, (old.team, user.id));
                 self.count_team_members(old.team, |members| members - 1);
+                if is_by_date {
+                    let former = FormerMember {
+                        user: user.id,
+                        ended: Some((old, self.now())),
+                    };
+                    keys::FORMER_MEMBER.put(self.store, (old.team, user.id), &former);
+                }
             }
             if let Some(team) = team {
                 keys::MEMBER_OF_TEAM.insert(self.store, (team, user.id));
@@ -161,6 +183,25 @@ impl Entry<'_> {
             team,
             is_manager,
         });
+    }
+
+    /// A new membership, or the one that has just ended by mistake.
+    fn joining(&self, user: UserId, team: TeamId) -> TeamMembership {
+        let is_by_date = format::charges_by_date(self.stamp.format);
+        let former = is_by_date
+            .then(|| keys::FORMER_MEMBER.get(self.store, (team, user))?.ended)
+            .flatten();
+        let resumed =
+            former.filter(|(_, left_at)| self.now().ms_since(*left_at) <= UNDO_TERMS_WITHIN_MS);
+        resumed.map_or(
+            TeamMembership {
+                team,
+                is_manager: false,
+                joined_at: self.now(),
+                joined_index: Added(is_by_date.then_some(self.stamp.index)),
+            },
+            |(it, _)| it,
+        )
     }
 
     fn count_team_members(&mut self, id: TeamId, change: fn(u32) -> u32) {

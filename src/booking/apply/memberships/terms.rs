@@ -1,4 +1,4 @@
-//! Changing a user's plan, next plan and team, and the default plan: see [`crate::memberships::terms`].
+//! Changing a user's plan and team, and the default plan: see [`crate::memberships::terms`].
 
 use crate::{
     accounts::{
@@ -9,28 +9,83 @@ use crate::{
     format::{self, Added},
     ids::{MembershipPlanId, UserId},
     instant::DAY_MS,
-    keys::{
-        self,
-        pending_work::Affected,
-        timer::{Timer, TimerKind},
-    },
+    keys::{self, Part, Table, pending_work::Affected},
     memberships::{
-        month::in_utc,
         plan::MembershipPlan,
-        terms::{MembershipChange, NextPlan},
+        terms::{Grant, MembershipChange},
     },
     reply::{Invalid, Refusal},
+    spaces::calendar::LocalDate,
+    statements::closed::ClosedMonths,
     statistics::Month,
 };
 
 impl Entry<'_> {
     /// The earliest month whose terms can still change.
-    pub(super) fn month(&self) -> Month {
+    pub(in crate::apply) fn month(&self) -> Month {
         let now = self.now();
         let possible =
             Month::in_utc_at(now.minus_ms(DAY_MS))..=Month::in_utc_at(now.plus_ms(DAY_MS));
         let proposed = self.proposed_month.filter(|it| possible.contains(it));
-        proposed.unwrap_or_else(|| Month::in_utc_at(now))
+        let month = proposed.unwrap_or_else(|| Month::in_utc_at(now));
+        if !format::stores_sales(self.stamp.format) {
+            return month;
+        }
+        let months = ClosedMonths::get(self.store);
+        month.max(
+            months
+                .closing
+                .map_or(months.first_open(), |it| it.until.next()),
+        )
+    }
+
+    /// The latest date that has begun in any space, or else the date in UTC.
+    pub(in crate::apply) fn today(&self) -> LocalDate {
+        let day = self.now().day().number();
+        let proposed = self
+            .timing
+            .map(|it| it.today)
+            .filter(|it| it.days_since_epoch().abs_diff(day) <= 1);
+        proposed
+            .or(LocalDate::from_days(day))
+            .expect("the cluster's time is within the calendar")
+    }
+
+    /// Keeps the former terms of a plan or a team for the months to which its new ones do not apply.
+    pub(super) fn keep_grant<A: Part + Copy>(
+        &mut self,
+        history: &Table<(A, Month), Grant>,
+        id: A,
+        old: &Grant,
+        new: &Grant,
+    ) {
+        let month = self.month();
+        if !format::stores_sales(self.stamp.format) {
+            return history.keep_before(self.store, id, month, old);
+        }
+        history.keep_last_month(self.store, id, month, old.clone());
+        let in_force = history
+            .get(self.store, (id, month))
+            .unwrap_or_else(|| old.clone());
+        // A new name does not bring the next month's allowances forward.
+        if (self.postponed().is_some() || old.charges_like(new)) && !in_force.charges_like(new) {
+            let Grant {
+                allowances,
+                charges_guests,
+                ..
+            } = in_force;
+            history.put(
+                self.store,
+                (id, month),
+                &Grant {
+                    allowances,
+                    charges_guests,
+                    ..new.clone()
+                },
+            );
+        } else {
+            history.delete(self.store, (id, month));
+        }
     }
 
     /// Call this before a user's plan or team changes from a month on.
@@ -41,7 +96,7 @@ impl Entry<'_> {
         }
         // The last month of an erased account is still to be invoiced by its terms.
         if user.status != UserStatus::Erased {
-            self.mark_new_terms(user.id, from);
+            self.mark_own_new_terms(user.id, from);
         }
         // The new terms may allow a desk for which the user was skipped.
         self.retry_waits_of(user.id);
@@ -56,7 +111,7 @@ impl Entry<'_> {
         self.set_plan_from(user, plan, self.month())
     }
 
-    fn set_plan_from(
+    pub(super) fn set_plan_from(
         &mut self,
         user: &mut User,
         plan: Option<MembershipPlanId>,
@@ -67,6 +122,7 @@ impl Entry<'_> {
             return false;
         }
         self.begin_new_terms(user, from);
+        self.record_plan_change(user, plan, from);
         user.plan = Added(plan);
         self.change_plan(old, |it| it.members -= 1);
         self.change_plan(plan, |it| it.members += 1);
@@ -77,7 +133,11 @@ impl Entry<'_> {
         true
     }
 
-    fn change_plan(&mut self, plan: Option<MembershipPlanId>, change: fn(&mut MembershipPlan)) {
+    pub(super) fn change_plan(
+        &mut self,
+        plan: Option<MembershipPlanId>,
+        change: fn(&mut MembershipPlan),
+    ) {
         if let Some(id) = plan {
             let mut plan = self
                 .membership_plan(id)
@@ -97,18 +157,7 @@ impl Entry<'_> {
         if change.manages_team == Some(true) && team.is_none() {
             return Err(Refusal::Invalid(Invalid::ManagerWithoutTeam));
         }
-        let Some(Some(next)) = change.next_plan.filter(|it| *it != user.next_plan.0) else {
-            return Ok(());
-        };
-        next.plan
-            .map(|plan| self.membership_plan(plan))
-            .transpose()?;
-        let is_near =
-            |utc: crate::Interval| utc.starts().as_ms().abs_diff(next.starts_at.as_ms()) <= DAY_MS;
-        if next.from <= self.month() || !in_utc(next.from).is_some_and(is_near) {
-            return Err(Refusal::Invalid(Invalid::NextPlanFrom));
-        }
-        Ok(())
+        self.check_next_terms(user, change)
     }
 
     /// Makes a change that [`Self::check_membership`] has accepted. The caller saves the account.
@@ -122,64 +171,26 @@ impl Entry<'_> {
             change.team.unwrap_or(user.team()),
             change.manages_team,
         );
-        let Some(next) = change.next_plan.filter(|it| *it != user.next_plan.0) else {
-            return;
-        };
-        let months = user.next_plan.0.into_iter().chain(next).map(|it| it.from);
-        if let Some(from) = months.min().filter(|_| user.status != UserStatus::Erased) {
-            self.mark_new_terms(user.id, from);
-            self.retry_waits_of(user.id);
-        }
-        self.store_next_plan(user, next);
-        self.note(Identity::NextPlanSet {
-            user: user.id,
-            plan: next.and_then(|it| it.plan),
-            from: next.map(|it| it.from),
-        });
+        self.change_next_terms(user, change);
     }
 
-    fn store_next_plan(&mut self, user: &mut User, next: Option<NextPlan>) {
-        let id = user.id.number();
-        let timer = |next: NextPlan| Timer {
-            due: next.starts_at,
-            kind: TimerKind::NextPlan,
-            id,
-        };
-        if let Some(old) = std::mem::replace(&mut user.next_plan.0, next) {
-            self.disarm(timer(old));
-            self.change_plan(old.plan, |it| {
-                it.future_members.0 = it
-                    .future_members
-                    .0
-                    .map(|count| count - 1)
-                    .filter(|count| *count > 0);
-            });
+    /// Call this once the settings have another default plan. `kept` is the one that stays for the current month.
+    pub(in crate::apply) fn default_plan_changed(
+        &mut self,
+        old: Option<MembershipPlanId>,
+        kept: Option<(Month, Option<MembershipPlanId>)>,
+    ) {
+        let (month, history) = (self.month(), &keys::FORMER_MEMBERSHIP);
+        if format::stores_sales(self.stamp.format) {
+            history.keep_last_month(self.store, UserId::NOBODY, month, (old, None));
+            match kept {
+                Some((_, plan)) => history.put(self.store, (UserId::NOBODY, month), &(plan, None)),
+                None => history.delete(self.store, (UserId::NOBODY, month)),
+            }
+        } else {
+            history.keep_before(self.store, UserId::NOBODY, month, &(old, None));
         }
-        if let Some(next) = next {
-            self.arm(timer(next));
-            self.change_plan(next.plan, |it| *it.future_members.0.get_or_insert(0) += 1);
-        }
-    }
-
-    /// Makes a user's next plan the present one.
-    pub(in crate::apply) fn begin_next_plan(&mut self, id: UserId) {
-        let mut user = keys::USER
-            .get(self.store, id)
-            .expect("accounts are never removed");
-        let next = user
-            .next_plan
-            .0
-            .expect("the timer is removed with the next plan");
-        self.store_next_plan(&mut user, None);
-        self.set_plan_from(&mut user, next.plan, next.from);
-        self.save_user(&mut user);
-    }
-
-    /// Call this once the settings have another default plan.
-    pub(in crate::apply) fn default_plan_changed(&mut self, old: Option<MembershipPlanId>) {
-        let month = self.month();
-        keys::FORMER_MEMBERSHIP.keep_before(self.store, UserId::NOBODY, month, &(old, None));
-        self.resettle(Affected::Plan(None), month, None);
+        self.resettle(Affected::Plan(None), self.first_month_of_terms(), None);
         self.retry_waits_later(None);
     }
 }

@@ -14,7 +14,6 @@ use crate::{
         plan::MembershipPlan,
         settlement,
         team::is_kept_from,
-        terms::default_plan,
     },
     reply::{Quota, Refusal},
     scratch_store::ScratchStore,
@@ -51,10 +50,12 @@ impl Case<'_> {
         let mut ids = [month, month.next()].map(|month| user.plan_in(month));
         // Promotion counts the keys that it reads, so an older format must read no more than it did.
         if ids.contains(&None) && format::has_allowances(self.format) {
-            let default = default_plan(self.store);
-            ids = ids.map(|own| own.or(default));
+            let defaults = keys::settings::read(self.store, |it| {
+                [month, month.next()].map(|month| it.default_plan_in(month))
+            });
+            ids = [ids[0].or(defaults[0]), ids[1].or(defaults[1])];
         }
-        (ids != [None, None] || user.team().is_some()).then(|| {
+        (ids != [None, None] || user.team().is_some() || user.next_team.0.is_some()).then(|| {
             let plans = ids.map(|id| keys::MEMBERSHIP_PLAN.get(self.store, id?));
             Box::new(Membership { plans })
         })
@@ -137,6 +138,11 @@ impl Case<'_> {
             interval: self.interval(),
             local: self.candidate.placement.local,
             is_guest: self.candidate.user == UserId::NOBODY,
+            waived_minutes: (self.candidate.moving.map(|it| it.booking))
+                .filter(|old| self.only_shrinks() || old.kind() == self.desk.kind())
+                .and_then(|old| old.waiver_after(self.used()))
+                .unwrap_or(0),
+            released_index: None,
         };
         let used = old.zip(self.used()).map(|(old, interval)| Booked {
             id: PROPOSED,
@@ -158,6 +164,8 @@ impl Case<'_> {
             user,
             replaced,
             added: &added,
+            now: self.now,
+            format: self.format,
         };
         for (month, settled) in proposal.settle(&mut ScratchStore::over(self.store)) {
             self.is_charged
@@ -165,6 +173,7 @@ impl Case<'_> {
             let mut changes = settled.changes();
             if let Some((key, ..)) =
                 changes.find(|(_, cover, more)| *cover == Cover::Excess && *more > 0)
+                && !self.candidate.policy.exceeds_allowances
             {
                 let (new, first) = (added[0], self.candidate.placement.local.date);
                 let date = new.days_in(month).next().map_or(first, |(date, _)| date);

@@ -151,6 +151,20 @@ impl Rule {
         Rule::Buffer,
         Rule::UserFree,
     ];
+    /// The rules for a visit that staff record: it has happened, so only what cannot be true is refused.
+    pub(crate) const OF_VISITS: &'static [Rule] = &[
+        Rule::SpaceOpen,
+        Rule::DeskActive,
+        Rule::Schedule,
+        Rule::Grid,
+        Rule::OpeningHours,
+        Rule::Closures,
+        Rule::LongestBooking,
+        Rule::NotBlocked,
+        Rule::NotAssigned,
+        Rule::DeskFree,
+        Rule::UserFree,
+    ];
     /// The rules for joining a waitlist. At least one matching desk must pass them.
     pub(crate) const OF_WAITING: &'static [Rule] = &[
         Rule::SpaceOpen,

@@ -14,6 +14,7 @@ use mesto_booking::{
 pub(crate) fn encode(dedup: DedupKey, actor: Actor, command: Command) -> Vec<u8> {
     let envelope = Envelope {
         month: Default::default(),
+        timing: Default::default(),
         dedup,
         fingerprint: Fingerprint::of(&[]),
         actor,

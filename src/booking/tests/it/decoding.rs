@@ -145,6 +145,7 @@ fn a_booking() -> impl Strategy<Value = Booking> {
                 info: Default::default(),
                 accepted: Default::default(),
                 unavailable: Default::default(),
+                waived_minutes: Default::default(),
                 id: BookingId::from_number(ids[0]),
                 user: UserId::from_number(ids[1]),
                 space: SpaceId::from_number(ids[2]),
@@ -196,7 +197,7 @@ proptest! {
         let fingerprint = Fingerprint::from_bytes(key);
         let envelope =
             Envelope { dedup: DedupKey::Client(key), fingerprint, actor: Actor::System, command, draw,
-month: Default::default(),
+month: Default::default(), timing: Default::default(),
 };
         prop_assert_eq!(Envelope::decode(&envelope.encode()), Ok(envelope));
     }

@@ -189,8 +189,8 @@ fn erased_user_has_no_pending_timers() {
         };
         assert_eq!(more, more_is_left);
     }
-    // The one that is left removes the stored replies.
-    assert_eq!(timers(&world), of_boris + 1);
+    // The two that are left remove the stored replies, and the name that is kept for the invoice.
+    assert_eq!(timers(&world), of_boris + 2);
     let wanted = query::preferences(&world.store, user);
     assert_eq!(wanted, Preferences::default());
 }

@@ -12,6 +12,7 @@ fn open_feed(world: &mut World, user: UserId, number: u8) -> Reply {
     let token_hash = TokenHash::new([number; 32]);
     let envelope = Envelope {
         month: Default::default(),
+        timing: Default::default(),
         dedup: DedupKey::Client([1; 16]),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Member(user),

@@ -20,6 +20,7 @@ pub(crate) fn keep_for(world: &mut World, guest_days: Option<u16>, booking_days:
         expected_version: None,
         refuse_common_passwords: Added(None),
         retention: Added(Some(RetentionChange {
+            invoice_names_days: Default::default(),
             guest_retention_days: guest_days,
             anonymize_after_days: Some(booking_days),
         })),

@@ -78,6 +78,7 @@ impl World {
     ) -> Reply {
         let envelope = Envelope {
             month: Default::default(),
+            timing: Default::default(),
             dedup,
             fingerprint: Fingerprint::of(&[body]),
             actor,

@@ -76,6 +76,7 @@ fn allowances_keep_their_bytes() {
             MembershipCommand::DeleteTeamInvitation { since, invitation },
             MembershipCommand::RemoveFromTeam { since, user },
             MembershipCommand::GivePass {
+                details: Default::default(),
                 since,
                 user,
                 allowance,
@@ -100,6 +101,7 @@ fn allowances_keep_their_bytes() {
     golden.pin(
         "membership_change",
         MembershipChange {
+            next_team: Default::default(),
             team: Some(Some(team)),
             manages_team: Some(true),
             next_plan,
@@ -119,6 +121,7 @@ fn allowances_keep_their_bytes() {
     golden.pin(
         "team_membership",
         TeamMembership {
+            joined_index: Default::default(),
             team,
             is_manager: true,
             joined_at: at,
@@ -137,6 +140,7 @@ fn allowances_keep_their_bytes() {
     golden.pin(
         "pass",
         Pass {
+            name: Default::default(),
             id: pass,
             user,
             allowance,
@@ -148,6 +152,7 @@ fn allowances_keep_their_bytes() {
     golden.pin(
         "grant",
         Grant {
+            access: Default::default(),
             name,
             allowances: allowances.clone(),
             charges_guests: true,

@@ -12,6 +12,7 @@ use super::Golden;
 fn a_bookings_text_and_the_retention_keep_their_bytes() {
     let mut golden = Golden::open("guests");
     let info = BookingInfo {
+        waiver_reason: Default::default(),
         title: Some("T".parse().unwrap()),
         guest: Some(StoredGuest {
             person: Guest {
@@ -27,6 +28,7 @@ fn a_bookings_text_and_the_retention_keep_their_bytes() {
         request_token: Default::default(),
     };
     let retention = RetentionChange {
+        invoice_names_days: Default::default(),
         guest_retention_days: Some(2),
         anonymize_after_days: Some(Some(8)),
     };

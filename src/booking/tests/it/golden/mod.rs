@@ -23,6 +23,7 @@ mod reviews;
 mod rooms;
 mod running;
 pub(crate) mod sso;
+mod statements;
 mod undo_and_recount;
 
 use mesto_booking::{
@@ -500,6 +501,7 @@ pub(crate) fn envelopes() -> Vec<(&'static str, Envelope)> {
             name,
             Envelope {
                 month: Default::default(),
+                timing: Default::default(),
                 dedup,
                 fingerprint: Fingerprint::of(&[name.as_bytes()]),
                 actor,

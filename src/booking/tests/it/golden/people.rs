@@ -57,6 +57,8 @@ fn people_keep_their_bytes() {
         phone: Added("1".parse().ok()),
         note: Added("n".parse().ok()),
         next_plan: Default::default(),
+        next_team: Default::default(),
+        joined_on: Default::default(),
         team: Default::default(),
     };
     golden.pin("user_with_details", account);

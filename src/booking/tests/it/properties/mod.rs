@@ -171,6 +171,7 @@ impl Pair {
         let fingerprint = Fingerprint::from_bytes(key);
         Envelope {
             month: Default::default(),
+            timing: Default::default(),
             dedup: DedupKey::Client(key),
             fingerprint,
             actor,

@@ -239,6 +239,7 @@ impl Model {
             info: Default::default(),
             accepted: Default::default(),
             unavailable: Default::default(),
+            waived_minutes: Default::default(),
             approval: Default::default(),
         }
     }

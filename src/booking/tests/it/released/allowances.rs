@@ -83,6 +83,7 @@ pub(super) fn world() -> World {
         plan: Added(None),
         details: Added(Some(DetailsChange {
             membership: MembershipChange {
+                next_team: Default::default(),
                 team: Some(team),
                 manages_team: Some(team.is_some()),
                 next_plan: None,
@@ -117,6 +118,7 @@ pub(super) fn world() -> World {
     invite(&mut world).unwrap_err();
 
     let give = MembershipCommand::GivePass {
+        details: Default::default(),
         since,
         user: boris,
         allowance: one_day,

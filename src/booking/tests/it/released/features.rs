@@ -39,7 +39,7 @@ use crate::{
     world::{World, desk_draft, hour, import_row, moment},
 };
 
-pub(super) fn worlds() -> [(String, World); 13] {
+pub(super) fn worlds() -> [(String, World); 14] {
     [
         ("keys", keys()),
         ("guests and titles", guests()),
@@ -54,6 +54,7 @@ pub(super) fn worlds() -> [(String, World); 13] {
         ("configuration, undo and recount", undo_and_recount()),
         ("the front desk's undo and a new address", front_desk()),
         ("a review and the index of history", review()),
+        ("statements", super::statements::world()),
     ]
     .map(|(name, world)| (name.to_owned(), world))
 }

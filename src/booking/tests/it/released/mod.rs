@@ -12,6 +12,7 @@ mod edge_cases;
 mod features;
 mod meetings;
 mod record;
+pub(crate) mod statements;
 mod trace;
 mod variants;
 

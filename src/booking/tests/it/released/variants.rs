@@ -10,6 +10,7 @@ use mesto_booking::{
     meetings::MeetingCommand,
     memberships::MembershipCommand,
     rotation::RotationCommand,
+    statements::StatementCommand,
     webhooks::WebhookCommand,
 };
 use serde::{
@@ -18,7 +19,7 @@ use serde::{
 };
 
 /// The tag of each command that starts with an enum of its own, and the names of that enum's variants.
-pub(crate) fn nested() -> [(u8, &'static [&'static str]); 9] {
+pub(crate) fn nested() -> [(u8, &'static [&'static str]); 10] {
     [
         (28, names::<AccessCommand>()),
         (39, names::<MailCommand>()),
@@ -29,6 +30,7 @@ pub(crate) fn nested() -> [(u8, &'static [&'static str]); 9] {
         (53, names::<Batch>()),
         (58, names::<SsoCommand>()),
         (65, names::<MeetingCommand>()),
+        (68, names::<StatementCommand>()),
     ]
 }
 

@@ -135,6 +135,7 @@ impl Story {
                 | EventKind::TitleChanged { .. }
                 | EventKind::CheckInUndone { .. }
                 | EventKind::PlaceChanged { .. }
+                | EventKind::Exception { .. }
                 | EventKind::OrganiserEmailDue { .. }
                 | EventKind::ApprovalRequested { .. }
                 | EventKind::Approved { .. }

@@ -1,0 +1,122 @@
+//! Passing the time that a team gets back on to its members' overage and to their waitlist entries.
+
+use super::charging::CHECKS_PER_MONTH;
+use crate::{
+    apply::Entry,
+    format,
+    ids::{TeamId, UserId},
+    keys::{
+        self,
+        pending_work::{Affected, PendingWork, Refund},
+    },
+    memberships::{
+        balance,
+        charges::{AllowanceKey, Cover, Source},
+        saved::SavedDay,
+        settlement::{self, Cause},
+        terms::team_grant,
+    },
+    statistics::Month,
+};
+use std::collections::BTreeSet;
+
+impl Entry<'_> {
+    /// Settles a member's month, and notes what teams get back.
+    pub(super) fn settle_and_refund(
+        &mut self,
+        (user, month): (UserId, Month),
+        cause: Cause,
+        saved: &[SavedDay],
+    ) {
+        let is_by_date = format::charges_by_date(self.stamp.format);
+        for (allowance, cover, difference) in
+            self.settle_month((user, month), cause, saved).changes()
+        {
+            if let (Source::Team(team), Cover::Included, ..0) =
+                (allowance.source, cover, difference)
+            {
+                let is_saved = is_by_date && self.saved_by_this_entry(user, month).is_some();
+                self.refunded.push(Refund {
+                    team,
+                    month,
+                    was_spent: is_by_date && self.has_at_most(team, month, allowance, -difference),
+                    change: is_saved.then_some((user, self.stamp.index)),
+                });
+            }
+        }
+    }
+
+    /// Whether no more than this is left of a team's allowance.
+    fn has_at_most(&self, team: TeamId, month: Month, key: AllowanceKey, quantity: i64) -> bool {
+        let allowances =
+            team_grant(self.store, team, month).map_or_else(Vec::new, |it| it.allowances);
+        let mut all = balance::of_team(self.store, team, &allowances, month).into_iter();
+        all.any(|it| it.key() == key && it.left().is_some_and(|left| i64::from(left) <= quantity))
+    }
+
+    /// As [`Self::charge_marked`], and lets the members of a team use what it has got back.
+    pub(in crate::apply) fn settle_marked(&mut self) {
+        self.charge_marked();
+        let mut refunds = std::mem::take(&mut self.refunded);
+        refunds.sort_unstable();
+        refunds.dedup();
+        // What the team got back covers overage first. A colleague may be waiting for the rest.
+        for refund @ Refund { team, month, .. } in refunds {
+            let sum = keys::TEAM_MONTH
+                .get(self.store, (month, team))
+                .unwrap_or_default();
+            let has_overage = sum.keys().any(|(_, cover)| *cover != Cover::Included);
+            if has_overage && !format::charges_by_date(self.stamp.format) {
+                self.resettle(Affected::Team(team), month, None);
+            } else if has_overage || refund.was_spent {
+                self.pass_on(refund, None);
+            }
+            self.retry_waits_later(Some(team));
+        }
+    }
+
+    /// Settles the present, former and future members who have overage, as many as one entry may.
+    pub(in crate::apply) fn pass_on(&mut self, refund: Refund, mut after: Option<UserId>) {
+        let Refund { team, month, .. } = refund;
+        let mut users = BTreeSet::from_iter(keys::MEMBER_OF_TEAM.all_of(self.store, team));
+        users.extend(keys::FUTURE_MEMBER.all_of(self.store, team));
+        users.extend(
+            keys::FORMER_MEMBER
+                .all_of(self.store, team)
+                .iter()
+                .map(|it| it.user),
+        );
+        users.retain(|it| Some(*it) > after);
+        for user in users {
+            if self.promotion.is_exhausted() {
+                return self.defer(&PendingWork::Refund { refund, after });
+            }
+            after = Some(user);
+            self.promotion.spend_checks(1, 0);
+            let days = balance::charged_days(self.store, user, month);
+            if days
+                .iter()
+                .flat_map(|it| &it.charges)
+                .all(|it| it.cover == Cover::Included)
+            {
+                continue;
+            }
+            self.promotion.spend_checks(CHECKS_PER_MONTH, 0);
+            let change = refund.change.filter(|(changed, _)| *changed != user);
+            let before = change.map(|it| {
+                (
+                    it,
+                    settlement::days_to_save(self.store, user, month, self.stamp),
+                )
+            });
+            let has_changed = self
+                .settle_month((user, month), Cause::Refund, &[])
+                .changes()
+                .next()
+                .is_some();
+            if let Some(((changed, index), days)) = before.filter(|_| has_changed) {
+                self.save_days(changed, month, index, &days);
+            }
+        }
+    }
+}

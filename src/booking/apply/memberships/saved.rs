@@ -1,0 +1,146 @@
+//! Saving charges before a change, and restoring them for its Undo: see [`crate::memberships::saved`].
+
+use crate::{
+    apply::Entry,
+    format,
+    ids::{BookingId, UserId},
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    memberships::{
+        month,
+        saved::{Change, MAX_CHANGES, SavedDay, UNDO_TERMS_WITHIN_MS},
+        settlement::{self, Cause},
+    },
+    statistics::Month,
+};
+
+impl Entry<'_> {
+    /// As [`Self::mark_new_terms`], for a change of this one user, before it is stored. It can be undone.
+    pub(super) fn mark_own_new_terms(&mut self, user: UserId, from: Month) {
+        if format::charges_by_date(self.stamp.format) {
+            for month in month::booked_from(self.store, user, from) {
+                self.save_charges(user, month, None);
+            }
+        }
+        self.mark_new_terms(user, from);
+    }
+
+    fn changes(&self, user: UserId, month: Month) -> Vec<Change> {
+        keys::RECENT_CHANGES
+            .get(self.store, (user, month))
+            .unwrap_or_default()
+    }
+
+    pub(super) fn saved_by_this_entry(&self, user: UserId, month: Month) -> Option<Change> {
+        self.changes(user, month)
+            .pop()
+            .filter(|it| it.index == self.stamp.index)
+    }
+
+    /// Saves a member's month before this entry changes their terms, or waives a booking.
+    pub(in crate::apply) fn save_charges(
+        &mut self,
+        user: UserId,
+        month: Month,
+        waived: Option<BookingId>,
+    ) {
+        if self.saved_by_this_entry(user, month).is_some() {
+            return;
+        }
+        let days = settlement::days_to_save(self.store, user, month, self.stamp);
+        let Some(terms) = days.first().map(|it| it.terms.clone()) else {
+            return;
+        };
+        let (mut changes, index, at) = (self.changes(user, month), self.stamp.index, self.now());
+        if changes.len() == MAX_CHANGES {
+            keys::SAVED_DAY.delete_all_of(self.store, ((user, month), changes.remove(0).index));
+        }
+        changes.push(Change {
+            month,
+            index,
+            at,
+            terms,
+            waived,
+        });
+        keys::RECENT_CHANGES.put(self.store, (user, month), &changes);
+        self.save_days(user, month, index, &days);
+        self.arm(Timer {
+            due: at.plus_ms(UNDO_TERMS_WITHIN_MS),
+            kind: TimerKind::SavedChargesExpire,
+            id: user.number(),
+        });
+    }
+
+    pub(super) fn save_days(
+        &mut self,
+        changed: UserId,
+        month: Month,
+        index: u64,
+        days: &[SavedDay],
+    ) {
+        for it in days {
+            let key = (
+                ((changed, month), index),
+                (it.user, (it.day.date, it.day.person)),
+            );
+            if keys::SAVED_DAY.get(self.store, key).is_none() {
+                keys::SAVED_DAY.put(self.store, key, it);
+            }
+        }
+    }
+
+    /// Settles a month after a change of its member's plan or team.
+    pub(super) fn settle_new_terms(&mut self, (user, month): (UserId, Month)) {
+        let terms = settlement::terms_by_history(self.store, user, month);
+        if self
+            .saved_by_this_entry(user, month)
+            .is_none_or(|it| it.terms != terms)
+        {
+            self.settle_undoing((user, month), Cause::NewTerms, |it| {
+                it.waived.is_none() && it.terms == terms
+            });
+        }
+    }
+
+    /// Settles a month, as the Undo of the newest change that `is_undone` picks, if there is one.
+    pub(in crate::apply) fn settle_undoing(
+        &mut self,
+        (user, month): (UserId, Month),
+        cause: Cause,
+        is_undone: impl Fn(&Change) -> bool,
+    ) {
+        let undone = self.changes(user, month).into_iter().rfind(is_undone);
+        let saved = undone.map_or_else(Vec::new, |it| {
+            keys::SAVED_DAY.all_of(self.store, ((user, month), it.index))
+        });
+        let (own, others): (Vec<_>, _) = saved
+            .chunk_by(|a, b| a.user == b.user)
+            .partition(|it| it[0].user == user);
+        // Colleagues give the team's time back first.
+        for days in others {
+            let before = settlement::days_to_save(self.store, days[0].user, month, self.stamp);
+            if self.saved_by_this_entry(user, month).is_some() {
+                self.save_days(user, month, self.stamp.index, &before);
+            }
+            self.settle_and_refund((days[0].user, month), Cause::Other, days);
+        }
+        self.settle_and_refund(
+            (user, month),
+            cause,
+            own.first().copied().unwrap_or_default(),
+        );
+    }
+
+    pub(in crate::apply) fn expire_saved_charges(&mut self, user: UserId) {
+        let now = self.now();
+        for mut changes in keys::RECENT_CHANGES.all_of(self.store, user) {
+            let month = changes[0].month;
+            for old in changes.extract_if(.., |it| now.ms_since(it.at) >= UNDO_TERMS_WITHIN_MS) {
+                keys::SAVED_DAY.delete_all_of(self.store, ((user, month), old.index));
+            }
+            keys::RECENT_CHANGES.put_unless_default(self.store, (user, month), &changes);
+        }
+    }
+}

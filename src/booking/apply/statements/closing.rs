@@ -1,0 +1,136 @@
+//! Closing months in bounded steps, and marking those that change afterwards.
+
+use crate::{
+    accounts::{account::UserStatus, identity::Identity},
+    apply::Entry,
+    bookings::booking::Booking,
+    format,
+    instant::DAY_MS,
+    keys,
+    memberships::month::{Booked, in_utc},
+    reply::Refusal,
+    statements::{
+        closed::{
+            ClosedMonths, Closing, correction_number, first_to_close, next_payer, with_corrections,
+        },
+        line::{Contact, Payer},
+        sales,
+    },
+    statistics::Month,
+};
+
+/// How many payers one step stores. Other writes wait for no more than that.
+const PAYERS_PER_STEP: usize = 64;
+
+impl Entry<'_> {
+    pub(super) fn close_month(&mut self, month: Month) -> Result<(), Refusal> {
+        self.require_admin()?;
+        // The proposer knows the time zones. This month has not ended in any of them.
+        if in_utc(month).is_none_or(|utc| self.now().plus_ms(DAY_MS) < utc.ends()) {
+            return Err(Refusal::MonthNotEnded);
+        }
+        let mut months = ClosedMonths::get(self.store);
+        if !months.has(month) && months.closing.is_none_or(|it| it.until < month) {
+            let after = months.closing.and_then(|it| it.after);
+            months.closing = Some(Closing {
+                until: month,
+                actor: self.actor,
+                after,
+            });
+            keys::CLOSED_MONTHS.put(self.store, &months);
+        }
+        self.continue_closing();
+        Ok(())
+    }
+
+    pub(super) fn continue_closing(&mut self) {
+        let mut months = ClosedMonths::get(self.store);
+        let Some(mut closing) = months.closing.filter(|_| sales::is_complete(self.store)) else {
+            return;
+        };
+        let mut month = months.first_open();
+        if closing.after.is_none() {
+            month = first_to_close(self.store).map_or(closing.until, |it| it.min(closing.until));
+            if month > months.first_open() {
+                self.set_closed(&mut months, month.previous().expect("it is after another"));
+            }
+        }
+        for _ in 0..PAYERS_PER_STEP {
+            closing.after = next_payer(self.store, month, closing.after);
+            let Some(payer) = closing.after else {
+                self.set_closed(&mut months, month);
+                break;
+            };
+            self.store_lines(payer, month);
+        }
+        months.closing = Some(closing).filter(|it| !months.has(it.until));
+        keys::CLOSED_MONTHS.put(self.store, &months);
+        if months.closing.is_none() {
+            let own = std::mem::replace(&mut self.actor, closing.actor);
+            self.note(Identity::MonthClosed { month });
+            self.actor = own;
+        }
+    }
+
+    fn set_closed(&mut self, months: &mut ClosedMonths, month: Month) {
+        months.last = Some(month);
+        keys::CLOSED_AT.put(self.store, ((), month), &self.stamp.now);
+    }
+
+    fn store_lines(&mut self, payer: Payer, month: Month) {
+        let found = with_corrections(self.view(), payer, month);
+        for (_, changed) in keys::CHANGED_MONTH.all_of(self.store, payer) {
+            keys::CHANGED_MONTH.delete(self.store, (payer, changed));
+        }
+        let Some(mut found) = found else {
+            return;
+        };
+        for (number, line) in (0..).zip(std::mem::take(&mut found.lines)) {
+            keys::CLOSED_LINE.put(self.store, ((month, payer), number), &line);
+            if let Some(corrected) = line.corrects {
+                let number = correction_number(month, number);
+                keys::CORRECTION.put(self.store, ((corrected, payer), number), &line);
+            }
+        }
+        keys::CLOSED_PAYER.put(self.store, (month, payer), &found);
+        if let Payer::Member(id) = payer
+            && let Some(user) = keys::USER
+                .get(self.store, id)
+                .filter(|it| it.status != UserStatus::Erased)
+        {
+            keys::INVOICE_NAME.put(self.store, (id, month), &(month, Contact::from(&user)));
+        }
+    }
+
+    /// Notes that a payer's lines of a month may have changed, if it is closed or being closed.
+    pub(in crate::apply) fn mark_changed(&mut self, payer: Payer, month: Month) {
+        if !self.may_be_closed(month) {
+            return;
+        }
+        let months = ClosedMonths::get(self.store);
+        if months.has(month)
+            || months.closing.is_some_and(|it| it.after.is_some()) && month == months.first_open()
+        {
+            keys::CHANGED_MONTH.put(self.store, (payer, month), &(payer, month));
+        }
+    }
+
+    /// Saves the read for a month that has not ended anywhere.
+    fn may_be_closed(&self, month: Month) -> bool {
+        format::stores_sales(self.stamp.format)
+            && month < Month::in_utc_at(self.now().plus_ms(DAY_MS))
+    }
+
+    /// Call this for a booking that is new or has changed.
+    pub(in crate::apply) fn update_statements(&mut self, booking: &Booking) {
+        if booking.has_no_host() {
+            self.update_customer_of(booking);
+        } else if !booking.is_anonymous()
+            && booking.interval.starts() <= self.now().plus_ms(2 * DAY_MS)
+        {
+            for month in Booked::from(booking).months() {
+                self.mark_changed(Payer::Member(booking.user), month);
+            }
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! Recording outside customers with their bookings.
+
+use crate::{
+    apply::Entry,
+    bookings::booking::Booking,
+    format,
+    ids::CustomerId,
+    keys,
+    memberships::month::Booked,
+    statements::{
+        customer::{Customer, UNNAMED, key_of},
+        line::Payer,
+    },
+    statistics::Month,
+};
+
+impl Entry<'_> {
+    /// Call this for a new booking, once its guest is stored.
+    pub(in crate::apply) fn record_customer(&mut self, booking: &Booking) {
+        if !booking.has_no_host() || !format::stores_sales(self.stamp.format) {
+            return;
+        }
+        let mut id = UNNAMED;
+        if let Some(person) = keys::booking_info::get(self.store, booking)
+            .guest
+            .map(|it| it.person)
+        {
+            let key = key_of(&person);
+            id = keys::CUSTOMER_BY_NAME
+                .get(self.store, key)
+                .unwrap_or_else(|| {
+                    let (id, last_month) = (
+                        CustomerId::from_number(booking.id.number()),
+                        Month::of(booking.local.date),
+                    );
+                    keys::CUSTOMER.put(self.store, id, &Customer { person, last_month });
+                    keys::CUSTOMER_BY_NAME.put(self.store, key, &id);
+                    id
+                });
+            keys::NAMED_BOOKING.insert(self.store, (id, booking.id));
+        }
+        keys::CUSTOMER_OF_BOOKING.put(self.store, booking.id, &id);
+        self.update_customer_of(booking);
+    }
+
+    /// `None` also for the guest of a member whose booking has become anonymous.
+    pub(super) fn customer_of(&self, booking: &Booking) -> Option<CustomerId> {
+        let may_have = booking.has_no_host() && format::stores_sales(self.stamp.format);
+        may_have.then(|| keys::CUSTOMER_OF_BOOKING.get(self.store, booking.id))?
+    }
+
+    pub(super) fn update_customer_of(&mut self, booking: &Booking) {
+        let Some(id) = self.customer_of(booking) else {
+            return;
+        };
+        for month in Booked::from(booking).months() {
+            keys::BOOKING_OF_CUSTOMER.put(self.store, (month, (id, booking.id)), &id);
+            self.mark_changed(Payer::Customer(id), month);
+            if let Some(old) = keys::CUSTOMER
+                .get(self.store, id)
+                .filter(|it| it.last_month < month)
+            {
+                keys::CUSTOMER.put(
+                    self.store,
+                    id,
+                    &Customer {
+                        last_month: month,
+                        ..old
+                    },
+                );
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+//! Commands about [statements](crate::statements), and the upkeep of the facts that they are made from.
+
+mod closing;
+mod customers;
+mod exceptions;
+mod names;
+mod sales;
+mod upgrade;
+
+use super::Entry;
+use crate::{
+    reply::{Outcome, Refusal},
+    statements::StatementCommand,
+};
+
+impl Entry<'_> {
+    pub(super) fn decide_statement(
+        &mut self,
+        command: StatementCommand,
+    ) -> Result<Outcome, Refusal> {
+        match command {
+            StatementCommand::Close { month } => self.close_month(month).map(|()| Outcome::Done),
+            StatementCommand::ContinueClosing => {
+                self.require_system()?;
+                self.continue_closing();
+                Ok(Outcome::Done)
+            }
+            StatementCommand::Waive { booking, reason } => {
+                self.waive(booking, reason).map(Outcome::Booking)
+            }
+            StatementCommand::RemoveWaiver { booking } => {
+                self.remove_waiver(booking).map(Outcome::Booking)
+            }
+            StatementCommand::Book {
+                is_visit,
+                for_user,
+                desk,
+                placement,
+                info,
+            } => self
+                .book_as_exception(is_visit, for_user, desk, &placement, info)
+                .map(Outcome::Booking),
+            StatementCommand::RecordSales { after, passes } => {
+                self.require_system()?;
+                self.record_former_sales(after, &passes);
+                Ok(Outcome::Done)
+            }
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! Keeping the names of erased payers for their invoices, and erasing them in time.
+//!
+//! A timer looks at the names daily, so a change of the setting reaches all of them within a day.
+
+use crate::{
+    apply::Entry,
+    bookings::booking::Booking,
+    format,
+    ids::{CustomerId, UserId},
+    instant::DAY_MS,
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
+    statements::{
+        closed::{ClosedMonths, payer_month},
+        customer::key_of,
+        line::{Contact, Payer},
+        names::{are_kept, is_named},
+    },
+    statistics::Month,
+};
+
+impl Entry<'_> {
+    /// The months up to `last` that still keep names, and in which a payer has a line to invoice.
+    fn months_to_invoice(&self, payer: Payer, last: Month) -> Vec<Month> {
+        let months = std::iter::successors(Some(last), |it| it.previous());
+        let has_line = |month: &Month| {
+            payer_month(self.view(), payer, *month).is_some_and(|it| it.invoiced().next().is_some())
+        };
+        months
+            .take_while(|it| are_kept(self.view(), *it))
+            .filter(has_line)
+            .collect()
+    }
+
+    /// Call this once an account is erased and its upcoming bookings are cancelled.
+    pub(in crate::apply) fn keep_names(&mut self, user: UserId, contact: &Contact) {
+        if !format::stores_sales(self.stamp.format) {
+            return;
+        }
+        self.charge_marked();
+        let closed = ClosedMonths::get(self.store);
+        for month in self.months_to_invoice(Payer::Member(user), self.month().next()) {
+            if !closed.has(month) && keys::INVOICE_NAME.get(self.store, (user, month)).is_none() {
+                keys::INVOICE_NAME.put(self.store, (user, month), &(month, contact.clone()));
+            }
+        }
+        self.expire_names(user);
+    }
+
+    pub(in crate::apply) fn expire_names(&mut self, user: UserId) {
+        let names = keys::INVOICE_NAME.all_of(self.store, user);
+        let due = names.last().map_or_else(Vec::new, |(last, _)| {
+            self.months_to_invoice(Payer::Member(user), *last)
+        });
+        for (month, _) in names.iter().filter(|(it, _)| !due.contains(it)) {
+            keys::INVOICE_NAME.delete(self.store, (user, *month));
+        }
+        if names.iter().any(|(it, _)| due.contains(it)) {
+            self.look_again(TimerKind::InvoiceNamesExpire, user.number());
+        }
+    }
+
+    /// Call this once a booking's guest is erased.
+    pub(in crate::apply) fn forget_customer_of(&mut self, booking: &Booking) {
+        if let Some(id) = self
+            .customer_of(booking)
+            .filter(|id| keys::NAMED_BOOKING.contains(self.store, (*id, booking.id)))
+        {
+            keys::NAMED_BOOKING.remove(self.store, (id, booking.id));
+            self.expire_customer(id);
+        }
+    }
+
+    pub(in crate::apply) fn expire_customer(&mut self, id: CustomerId) {
+        let Some(customer) = keys::CUSTOMER
+            .get(self.store, id)
+            .filter(|_| !is_named(self.store, id))
+        else {
+            return;
+        };
+        if self
+            .months_to_invoice(Payer::Customer(id), customer.last_month)
+            .is_empty()
+        {
+            keys::CUSTOMER.delete(self.store, id);
+            keys::CUSTOMER_BY_NAME.delete(self.store, key_of(&customer.person));
+        } else {
+            self.look_again(TimerKind::CustomerExpires, id.number());
+        }
+    }
+
+    /// At the next midnight in UTC, which is when a name's time ends.
+    fn look_again(&mut self, kind: TimerKind, id: u64) {
+        let due = self.now().plus_ms(DAY_MS).day().starts();
+        self.arm(Timer { due, kind, id });
+    }
+}

@@ -1,0 +1,201 @@
+//! Recording sales: passes, and the dates of plans, assigned desks and teams.
+
+use crate::{
+    Actor,
+    accounts::account::{User, UserStatus},
+    apply::Entry,
+    command::UNDO_WITHIN_MS,
+    format,
+    ids::{MembershipPlanId, TeamId, UserId},
+    instant::Instant,
+    keys,
+    memberships::pass::Pass,
+    spaces::{calendar::LocalDate, layout::Desk},
+    statements::{
+        line::Payer,
+        sales::{self, AssignedDesk, Period, PlanChanged, SoldPass},
+    },
+    statistics::Month,
+};
+
+impl Entry<'_> {
+    fn stores_sales(&self) -> bool {
+        format::stores_sales(self.stamp.format)
+    }
+
+    /// Whether something from this date and time is so new that its reversal leaves no trace on a statement.
+    fn can_take_back(&self, date: Option<LocalDate>, at: Instant) -> bool {
+        date.is_some_and(|it| it >= self.today() || self.now().ms_since(at) <= UNDO_WITHIN_MS)
+    }
+
+    /// Records the sale of a pass, unless it is recorded. Without a plausible local date, the one in UTC counts.
+    pub(in crate::apply) fn record_pass(&mut self, pass: &Pass, date: Option<LocalDate>) {
+        if !self.stores_sales()
+            || keys::SOLD_PASS
+                .get(self.store, (pass.user, pass.id))
+                .is_some()
+        {
+            return;
+        }
+        let day = pass.created_at.day().number();
+        let date = date
+            .filter(|it| it.days_since_epoch().abs_diff(day) <= 1)
+            .or(LocalDate::from_days(day));
+        let date = date.expect("the cluster's time is within the calendar");
+        keys::SOLD_PASS.put(
+            self.store,
+            (pass.user, pass.id),
+            &SoldPass {
+                pass: pass.clone(),
+                date,
+            },
+        );
+        keys::PASS_OF_MONTH.insert(self.store, ((Month::of(date), pass.user), pass.id));
+        self.mark_changed(Payer::Member(pass.user), Month::of(date));
+    }
+
+    pub(in crate::apply) fn take_sale_back(&mut self, pass: &Pass) {
+        if let Some(sold) = keys::SOLD_PASS.get(self.store, (pass.user, pass.id)) {
+            keys::SOLD_PASS.delete(self.store, (pass.user, pass.id));
+            keys::PASS_OF_MONTH.remove(self.store, ((Month::of(sold.date), pass.user), pass.id));
+            self.mark_changed(Payer::Member(pass.user), Month::of(sold.date));
+        }
+    }
+
+    /// Call this before a user gets another plan from a month on.
+    pub(in crate::apply) fn record_plan_change(
+        &mut self,
+        user: &User,
+        new: Option<MembershipPlanId>,
+        from: Month,
+    ) {
+        if !self.stores_sales() || user.status == UserStatus::Erased {
+            return;
+        }
+        // A timer has no local date, and makes a change on the first.
+        let is_timer = self.timing.is_none() && self.actor == Actor::System;
+        let today = Some(self.today()).filter(|it| !is_timer && Month::of(*it) == from);
+        let Some(date) = today.or(from.dates().next()) else {
+            return;
+        };
+        let mut dates = keys::PLAN_DATES
+            .get(self.store, (from, user.id))
+            .unwrap_or_default();
+        match dates.changes.last() {
+            Some(last) if last.before == new && self.can_take_back(Some(last.date), last.at) => {
+                dates.changes.pop();
+            }
+            Some(last) if last.date >= date => {}
+            _ => dates.changes.push(PlanChanged {
+                date,
+                at: self.now(),
+                before: user.plan.0,
+            }),
+        }
+        keys::PLAN_DATES.put_unless_default(self.store, (from, user.id), &dates);
+    }
+
+    /// Records the last date of the plan that a user has in that date's month.
+    pub(in crate::apply) fn end_plan(&mut self, user: UserId, last: LocalDate) {
+        if self.stores_sales() {
+            let key = (Month::of(last), user);
+            let mut dates = keys::PLAN_DATES.get(self.store, key).unwrap_or_default();
+            dates.until = dates.until.or(Some(last));
+            keys::PLAN_DATES.put(self.store, key, &dates);
+        }
+    }
+
+    pub(super) fn last_assignment(&self, user: UserId, desk: &Desk) -> Option<AssignedDesk> {
+        keys::ASSIGNED_DESK
+            .all_of(self.store, user)
+            .into_iter()
+            .rfind(|it| it.desk == desk.id)
+    }
+
+    pub(super) fn save_assigned_desk(
+        &mut self,
+        user: UserId,
+        desk: &Desk,
+        recorded_on: LocalDate,
+        period: Period,
+    ) {
+        let (label, kind, changed_at) = (desk.label.clone(), desk.kind(), self.now());
+        let record = AssignedDesk {
+            desk: desk.id,
+            recorded_on,
+            label,
+            kind,
+            period,
+            changed_at,
+        };
+        keys::ASSIGNED_DESK.put(self.store, (user, (desk.id, recorded_on)), &record);
+    }
+
+    pub(in crate::apply) fn begin_assignment(&mut self, user: UserId, desk: &Desk) {
+        if !self.stores_sales() {
+            return;
+        }
+        let (recorded_on, period) = match self.last_assignment(user, desk) {
+            Some(it) if self.can_take_back(it.period.until, it.changed_at) => (
+                it.recorded_on,
+                Period {
+                    until: None,
+                    ..it.period
+                },
+            ),
+            _ => (self.today(), Period::starting(self.today())),
+        };
+        self.save_assigned_desk(user, desk, recorded_on, period);
+    }
+
+    /// With `is_by_staff`, an assignment that has only just begun was a mistake.
+    pub(in crate::apply) fn end_assignment(
+        &mut self,
+        user: UserId,
+        desk: &Desk,
+        is_by_staff: bool,
+    ) {
+        let Some(it) = self
+            .last_assignment(user, desk)
+            .filter(|it| it.period.until.is_none())
+        else {
+            return;
+        };
+        let is_new = it.period.from >= self.today().previous()
+            && self.can_take_back(it.period.from, it.changed_at);
+        if is_new && is_by_staff {
+            return keys::ASSIGNED_DESK.delete(self.store, (user, (desk.id, it.recorded_on)));
+        }
+        let archived = sales::archived_on(self.store, desk);
+        let until = archived.or(Some(self.today()));
+        self.save_assigned_desk(user, desk, it.recorded_on, Period { until, ..it.period });
+    }
+
+    pub(in crate::apply) fn begin_team_period(&mut self, team: TeamId) {
+        if self.stores_sales() {
+            let period = Period::starting(self.today());
+            keys::TEAM_PERIOD.put(self.store, team, &Some(period));
+        }
+    }
+
+    /// A team that is deleted on its first day was never there, unless it has charges.
+    pub(in crate::apply) fn end_team_period(&mut self, team: TeamId) {
+        if self.stores_sales() {
+            let (today, first) = (self.today(), self.month());
+            let old = keys::TEAM_PERIOD.get(self.store, team).flatten();
+            let period = Period {
+                until: Some(today),
+                ..old.unwrap_or(Period {
+                    first,
+                    from: None,
+                    until: None,
+                })
+            };
+            keys::TEAM_PERIOD.put(
+                self.store,
+                team,
+                &Some(period).filter(|it| it.from < Some(today)),
+            );
+        }
+    }
+}

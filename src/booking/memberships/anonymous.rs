@@ -1,0 +1,128 @@
+//! What a member's month keeps of its anonymous bookings, so that its statement stays the same.
+//!
+//! While the month has other bookings, it keeps the times, because a waiver or an import settles the month again. With its last booking,
+//! they and the charged dates are reduced to sums.
+
+use super::{
+    charged_time::{Part, parts},
+    charges::{Day, Quantities, quantities},
+    month::{self, Booked},
+    settlement::SettledMonth,
+};
+use crate::{
+    Stamp, format,
+    ids::UserId,
+    instant::{Instant, MINUTE_MS},
+    keys,
+    spaces::desk_kind::DeskKind,
+    statements::used::Used,
+    statistics::Month,
+    store::{Store, StoreMut},
+};
+use serde::{Deserialize, Serialize};
+
+/// The figures of a member's month.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Sums {
+    pub(crate) used: Used,
+    /// The minutes that no allowance is charged for, by kind: the member's own, and the guests'.
+    pub(crate) uncharged: [[u64; 2]; DeskKind::ALL.len()],
+    pub(crate) charges: Quantities,
+}
+
+impl Sums {
+    /// The figures of the stored sums, the charges and the bookings together.
+    pub(crate) fn of_month(
+        store: &dyn Store,
+        user: UserId,
+        month: Month,
+        now: Instant,
+        format: u32,
+    ) -> Sums {
+        let mut sums = keys::ANONYMOUS_SUMS
+            .get(store, (month, user))
+            .unwrap_or_default();
+        let days = keys::CHARGED_DAY.all_of(store, (month, user));
+        let parts = parts(bookings(store, user, month, format), month, format);
+        let used = Used::of(&parts, now);
+        for kind in DeskKind::ALL {
+            for of_guests in [false, true] {
+                let is_meant =
+                    |it: &&Part| (it.booking.kind, it.booking.is_guest) == (kind, of_guests);
+                let booked_ms: u64 = parts
+                    .iter()
+                    .filter(is_meant)
+                    .map(|it| it.interval.length_ms())
+                    .sum();
+                let charged = days.iter().filter(|it| (it.person > 0) == of_guests);
+                let charged: u64 = charged.map(|it| u64::from(it.minutes(kind))).sum();
+                // A no-show counts only against an allowance.
+                let uncharged = (booked_ms / MINUTE_MS).saturating_sub(charged);
+                sums.uncharged[kind as usize][usize::from(of_guests)] +=
+                    uncharged.min(used.booked_minutes(kind, of_guests));
+            }
+        }
+        sums.used.absorb(&used);
+        sums.add_charges(&days);
+        sums
+    }
+
+    pub(crate) fn add_charges(&mut self, days: &[Day]) {
+        for (key, quantity) in quantities(days) {
+            *self.charges.entry(key).or_default() += quantity;
+        }
+    }
+}
+
+/// As [`month::bookings`], with the anonymous ones that are not reduced to sums yet.
+pub(crate) fn bookings(store: &dyn Store, user: UserId, month: Month, format: u32) -> Vec<Booked> {
+    let mut all = month::bookings(store, user, month);
+    if format::stores_sales(format) {
+        all.extend(keys::ANONYMOUS_BOOKING.all_of(store, (month, user)));
+    }
+    all
+}
+
+/// Keeps a charged booking that has just become anonymous in its user's month.
+pub(crate) fn keep(
+    store: &mut dyn StoreMut,
+    user: UserId,
+    month: Month,
+    booked: &Booked,
+    stamp: Stamp,
+) {
+    let key = (month, user);
+    keys::ANONYMOUS_BOOKING.put(store, (key, booked.id), booked);
+    if month::bookings(store, user, month).is_empty() {
+        let sums = Sums::of_month(store, user, month, stamp.now, stamp.format);
+        keys::ANONYMOUS_SUMS.put_unless_default(store, key, &sums);
+        keys::ANONYMOUS_BOOKING.delete_all_of(store, key);
+        keys::CHARGED_DAY.delete_all_of(store, key);
+    }
+}
+
+/// Makes a month that format 8 has frozen fit to be settled: the dates without a booking are reduced to sums.
+pub(super) fn unfreeze(
+    store: &mut dyn StoreMut,
+    user: UserId,
+    month: Month,
+    settled: &mut SettledMonth,
+    format: u32,
+) {
+    let (key, bookings) = ((month, user), bookings(store, user, month, format));
+    let mut days = keys::CHARGED_DAY.all_of(store, key);
+    days.retain(|day| {
+        !bookings
+            .iter()
+            .flat_map(|it| it.days_in(month))
+            .any(|(date, _)| date == day.date)
+    });
+    let mut sums = keys::ANONYMOUS_SUMS.get(store, key).unwrap_or_default();
+    sums.add_charges(&days);
+    keys::ANONYMOUS_SUMS.put_unless_default(store, key, &sums);
+    for day in days {
+        keys::CHARGED_DAY.delete(store, (key, (day.date, day.person)));
+    }
+    settled.is_frozen = false;
+    keys::SETTLED_MONTH.put(store, key, settled);
+}

@@ -1,0 +1,77 @@
+//! Charges as they were before a change of terms or a waiver, so that an Undo restores them exactly.
+//!
+//! Settling again would not do that: who pays depends on the order in which things happened. A change saves the days of its member, and
+//! of the colleagues who take over time that the team gets back. A later change is its Undo if it returns to the same terms.
+
+use super::{
+    charged_time::Wanted,
+    charges::{Budget, Day, MinutesByKind},
+    terms::Terms,
+};
+use crate::{
+    ids::{BookingId, UserId},
+    instant::{HOUR_MS, Instant},
+    statistics::Month,
+};
+use serde::{Deserialize, Serialize};
+
+/// How long after a change of terms its reversal counts as the correction of a mistake.
+pub(crate) const UNDO_TERMS_WITHIN_MS: u64 = 12 * HOUR_MS;
+/// The most changes of one member's month that are saved.
+pub(crate) const MAX_CHANGES: usize = 8;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Change {
+    pub(crate) month: Month,
+    pub(crate) index: u64,
+    pub(crate) at: Instant,
+    /// The member's terms before it.
+    pub(crate) terms: Terms,
+    /// The booking that it waived, if it was no change of terms.
+    pub(crate) waived: Option<BookingId>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct SavedDay {
+    pub(crate) user: UserId,
+    pub(crate) terms: Terms,
+    /// The booked minutes, whether they were charged or not.
+    pub(crate) minutes: MinutesByKind,
+    pub(crate) day: Day,
+}
+
+/// Gives back their former charges to the days that have the same bookings and terms as then, as far as the allowances have room.
+/// Returns whether the whole month is as it was.
+pub(super) fn restore(
+    budget: &mut Budget,
+    days: &mut [Wanted],
+    terms: &Terms,
+    saved: &[SavedDay],
+) -> bool {
+    let mut found = Vec::new();
+    for (at, wanted) in days.iter_mut().enumerate() {
+        let is_same = |it: &&SavedDay| {
+            (it.day.date, it.day.person, it.minutes)
+                == (wanted.day.date, wanted.day.person, wanted.minutes)
+                && it.terms == *terms
+        };
+        let former = saved.iter().find(is_same);
+        wanted.is_restored = wanted.minutes == MinutesByKind::default();
+        if former.is_some() || wanted.is_restored {
+            found.extend(former.map(|it| (at, it, wanted.day.charges.clone())));
+            budget.replace(&mut wanted.day, Vec::new());
+        }
+    }
+    let is_complete = found.len() == saved.len();
+    for (at, former, present) in found {
+        let wanted = &mut days[at];
+        wanted.is_restored = budget.has_room(&former.day.charges, &present);
+        if wanted.is_restored {
+            budget.replace(&mut wanted.day, former.day.charges.clone());
+            wanted.day = former.day.clone();
+        } else {
+            budget.replace(&mut wanted.day, present);
+        }
+    }
+    is_complete && days.iter().all(|it| it.is_restored)
+}

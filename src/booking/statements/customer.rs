@@ -1,0 +1,63 @@
+//! Outside customers: walk-ins, public requests and bookings at a display. Guests without a host who have the same name and address are one.
+
+use super::{
+    line::{Item, Line, Payer, PayerMonth},
+    used::Used,
+};
+use crate::{
+    View,
+    bookings::{booking::Booking, info::Guest},
+    codec,
+    ids::CustomerId,
+    keys,
+    memberships::{charged_time::parts, month::Booked},
+    spaces::desk_kind::DeskKind,
+    statistics::Month,
+};
+use serde::{Deserialize, Serialize};
+
+/// Stands for all guests who had no name when their bookings were recorded.
+pub const UNNAMED: CustomerId = CustomerId::from_number(0);
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Customer {
+    pub(crate) person: Guest,
+    /// No booking of theirs is in a later month.
+    pub(crate) last_month: Month,
+}
+
+pub(crate) fn key_of(person: &Guest) -> [u8; 32] {
+    blake3::derive_key("mesto 2026 outside customer", &codec::encode(person))
+}
+
+pub(crate) fn lines_now(view: View<'_>, id: CustomerId, month: Month) -> Option<PayerMonth> {
+    let ids = keys::BOOKING_OF_CUSTOMER.last_parts_of(view.store, month, id);
+    let bookings = Vec::from_iter(
+        ids.into_iter()
+            .filter_map(|it| keys::BOOKING.get(view.store, it)),
+    );
+    lines_of(view, id, month, &bookings)
+}
+
+/// `None` if none of these bookings has time in the month. A request that waits for approval is booked time, but has no line yet.
+#[must_use]
+pub fn lines_of(
+    view: View<'_>,
+    id: CustomerId,
+    month: Month,
+    bookings: &[Booking],
+) -> Option<PayerMonth> {
+    let time = |has_requests: bool| {
+        let counts = |it: &&Booking| it.is_active() && (has_requests || !it.is_pending());
+        let booked = bookings.iter().filter(counts).map(Booked::from).collect();
+        Used::of(&parts(booked, month, view.format), view.now)
+    };
+    let (used, sold) = (time(true), time(false));
+    let line = |kind| Line::of_minutes(Item::OutsideGuest, kind, sold.booked_minutes(kind, true));
+    let lines = Vec::from_iter(DeskKind::ALL.into_iter().filter_map(line));
+    (!used.is_empty()).then(|| PayerMonth {
+        used,
+        lines,
+        ..PayerMonth::empty(Payer::Customer(id))
+    })
+}

@@ -1,0 +1,231 @@
+//! The lines of a statement, and their payers.
+
+use super::used::Used;
+use crate::{
+    accounts::account::User,
+    ids::{CustomerId, DeskId, PassId, TeamId, UserId},
+    memberships::{
+        allowance::{Allowance, Kinds, Unit},
+        charges::{AllowanceKey, Cover, Quantities, Source},
+    },
+    named::named,
+    spaces::{calendar::LocalDate, desk_kind::DeskKind},
+    statistics::Month,
+    text::{DisplayName, Email, Name},
+};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+
+/// In the order of a statement.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Payer {
+    Team(TeamId),
+    Member(UserId),
+    Customer(CustomerId),
+}
+
+impl fmt::Display for Payer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Payer::Team(id) => id.fmt(f),
+            Payer::Member(id) => id.fmt(f),
+            Payer::Customer(id) => id.fmt(f),
+        }
+    }
+}
+
+/// Whom to send an invoice to. It is empty for a team, and once it is erased.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Contact {
+    pub name: Option<DisplayName>,
+    pub email: Option<Email>,
+}
+
+impl From<&User> for Contact {
+    fn from(user: &User) -> Contact {
+        Contact {
+            name: user.display_name.clone(),
+            email: user.email.clone(),
+        }
+    }
+}
+
+/// One payer's part of a month's statement. It names no person.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PayerMonth {
+    pub payer: Payer,
+    /// The plan and the team of that month, with the names that they had then.
+    pub plan: Option<Name>,
+    pub team: Option<(TeamId, Name)>,
+    /// Empty for a team.
+    pub used: Used,
+    pub lines: Vec<Line>,
+}
+
+impl PayerMonth {
+    pub(crate) fn empty(payer: Payer) -> PayerMonth {
+        PayerMonth {
+            payer,
+            plan: None,
+            team: None,
+            used: Used::default(),
+            lines: Vec::new(),
+        }
+    }
+
+    /// The lines to invoice.
+    pub fn invoiced(&self) -> impl Iterator<Item = &Line> {
+        self.lines
+            .iter()
+            .filter(|it| !matches!(it.item, Item::TeamShare(_)))
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Item {
+    Team,
+    TeamAllowance,
+    Plan,
+    PlanAllowance,
+    /// A member's part of a team's allowance. It is invoiced on the team's line.
+    TeamShare(TeamId),
+    PassUsed(PassId),
+    PassGiven(PassId),
+    AssignedDesk(DeskId),
+    Unlimited,
+    Guests,
+    OutsideGuest,
+}
+
+named! { Item:
+    Item::Team => "team",
+    Item::TeamAllowance => "team_allowance",
+    Item::Plan => "plan",
+    Item::PlanAllowance => "plan_allowance",
+    Item::TeamShare(_) => "team_share",
+    Item::PassUsed(_) => "pass_used",
+    Item::PassGiven(_) => "pass_given",
+    Item::AssignedDesk(_) => "assigned_desk",
+    Item::Unlimited => "unlimited",
+    Item::Guests => "guests",
+    Item::OutsideGuest => "outside_guest",
+}
+
+/// One thing to invoice. Quantities are minutes, days or months, and are differences in a correction.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Line {
+    pub item: Item,
+    pub kinds: Kinds,
+    /// `None` is months.
+    pub unit: Option<Unit>,
+    /// The amount of an allowance or of a pass that was given, unless it is unlimited.
+    pub included: Option<i64>,
+    /// Without the overage. For a pass that was given, the number of passes.
+    pub used: i64,
+    pub overage: i64,
+    pub from: Option<LocalDate>,
+    pub until: Option<LocalDate>,
+    /// The name of a plan or a pass, or the label of a desk.
+    pub note: Option<String>,
+    /// The closed month that it corrects.
+    pub corrects: Option<Month>,
+}
+
+impl Line {
+    pub(crate) fn new(item: Item, kinds: Kinds, unit: Option<Unit>, used: i64) -> Line {
+        Line {
+            item,
+            kinds,
+            unit,
+            included: None,
+            used,
+            overage: 0,
+            from: None,
+            until: None,
+            note: None,
+            corrects: None,
+        }
+    }
+
+    /// A quantity in hundredths of its unit, rounded alike on both sides of zero.
+    #[must_use]
+    pub fn hundredths(&self, quantity: i64) -> i64 {
+        let scale = self.unit.map_or(1, |it| i64::from(it.scale()));
+        quantity.signum() * ((quantity.abs() * 100 + scale / 2) / scale)
+    }
+
+    /// `None` without any.
+    pub(crate) fn of_minutes(item: Item, kind: DeskKind, minutes: u64) -> Option<Line> {
+        let used = i64::try_from(minutes).ok().filter(|it| *it > 0)?;
+        Some(Line::new(
+            item,
+            Kinds::from_iter([kind]),
+            Some(Unit::Hours),
+            used,
+        ))
+    }
+
+    /// A member's part of each allowance of a team, from the member's charges.
+    #[must_use]
+    pub fn of_share(charges: &Quantities, team: TeamId) -> Vec<Line> {
+        let mut charges = charges.clone();
+        charges.retain(|(key, _), _| key.source == Source::Team(team));
+        Line::of_allowances(&charges, Source::Team(team), &[], |_| Item::TeamShare(team))
+    }
+
+    /// A line for each of these allowances of `owner`, and for every other one that has charges.
+    pub(crate) fn of_allowances(
+        charges: &Quantities,
+        owner: Source,
+        allowances: &[Allowance],
+        item: impl Fn(Source) -> Item,
+    ) -> Vec<Line> {
+        let own = allowances.iter().map(|it| AllowanceKey::of(owner, it));
+        let mut keys = Vec::from_iter(charges.keys().map(|(key, _)| *key).chain(own));
+        keys.sort_unstable();
+        keys.dedup();
+        let line = |key: AllowanceKey| {
+            let of = |cover| i64::from(charges.get(&(key, cover)).copied().unwrap_or(0));
+            let own = allowances
+                .iter()
+                .find(|it| AllowanceKey::of(owner, it) == key);
+            Line {
+                included: own.and_then(Allowance::quantity).map(i64::from),
+                overage: of(Cover::Overage) + of(Cover::Excess),
+                ..Line::new(
+                    item(key.source),
+                    key.kinds,
+                    Some(key.unit),
+                    of(Cover::Included),
+                )
+            }
+        };
+        keys.into_iter().map(line).collect()
+    }
+}
+
+/// Overage in both units.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Overage {
+    pub minutes: u64,
+    pub days: u64,
+}
+
+impl Overage {
+    /// The overage of the lines' own month, without corrections.
+    pub fn of<'a>(lines: impl IntoIterator<Item = &'a Line>) -> Overage {
+        let mut sum = Overage::default();
+        for line in lines.into_iter().filter(|it| it.corrects.is_none()) {
+            match line.unit {
+                Some(Unit::Days) => sum.days += line.overage.unsigned_abs(),
+                _ => sum.minutes += line.overage.unsigned_abs(),
+            }
+        }
+        sum
+    }
+
+    #[must_use]
+    pub fn is_none(self) -> bool {
+        self == Overage::default()
+    }
+}

@@ -1,0 +1,159 @@
+//! A member's lines in a month, as the stored facts are now.
+
+use super::{
+    line::{Item, Line, Payer, PayerMonth},
+    sales::{SoldPass, archived_on},
+};
+use crate::{
+    View,
+    accounts::account::{User, UserStatus},
+    ids::MembershipPlanId,
+    keys,
+    memberships::{
+        allowance::Kinds,
+        anonymous::Sums,
+        charges::Source,
+        terms::{Terms, default_plan_in, plan_grant, team_grant},
+    },
+    spaces::desk_kind::DeskKind,
+    statistics::Month,
+    store::Store,
+};
+
+/// `None` if the account did not exist then, and has nothing in that month. `unrecorded` are passes from before format 9.
+#[must_use]
+pub fn lines_now(
+    view: View<'_>,
+    user: &User,
+    month: Month,
+    unrecorded: &[SoldPass],
+) -> Option<PayerMonth> {
+    let View { store, now, format } = view;
+    let is_member = was_member(store, user, month);
+    let terms = match keys::SETTLED_MONTH.get(store, (month, user.id)) {
+        Some(settled) => settled.terms,
+        None if is_member => Terms::of(store, user, month),
+        None => Terms::default(),
+    };
+    let sums = Sums::of_month(store, user.id, month, now, format);
+    let mut lines = plans(store, user, month, terms.plan);
+    let item = |source| match source {
+        Source::Plan => Item::PlanAllowance,
+        Source::Team(team) => Item::TeamShare(team),
+        Source::Pass(pass) => Item::PassUsed(pass),
+    };
+    let sold = |pass| {
+        let former = || unrecorded.iter().find(|it| it.pass.id == pass).cloned();
+        keys::SOLD_PASS.get(store, (user.id, pass)).or_else(former)
+    };
+    for mut line in Line::of_allowances(&sums.charges, Source::Plan, &terms.plan_allowances, item) {
+        if let Item::PassUsed(pass) = line.item
+            && let Some(sold) = sold(pass)
+        {
+            sold.describe(&mut line);
+        }
+        lines.push(line);
+    }
+    let given = keys::PASS_OF_MONTH.all_of(store, (month, user.id));
+    let former = unrecorded.iter().filter(|it| Month::of(it.date) == month);
+    lines.extend(
+        former
+            .cloned()
+            .chain(given.into_iter().filter_map(sold))
+            .map(|it| it.line()),
+    );
+    lines.extend(assigned_desks(store, user, month));
+    for (item, whose) in [(Item::Unlimited, 0), (Item::Guests, 1)] {
+        let line =
+            |kind: DeskKind| Line::of_minutes(item, kind, sums.uncharged[kind as usize][whose]);
+        lines.extend(DeskKind::ALL.into_iter().filter_map(line));
+    }
+    (is_member || !lines.is_empty()).then(|| PayerMonth {
+        payer: Payer::Member(user.id),
+        plan: terms
+            .plan
+            .and_then(|id| Some(plan_grant(store, id, month)?.name)),
+        team: terms
+            .team
+            .and_then(|id| Some((id, team_grant(store, id, month)?.name))),
+        used: sums.used,
+        lines,
+    })
+}
+
+/// Whether an account existed in a month. An erased one counts while its history names a plan, the default plan or a team.
+fn was_member(store: &dyn Store, user: &User, month: Month) -> bool {
+    let had_terms = || {
+        let former = keys::FORMER_MEMBERSHIP.first_from(store, user.id, month);
+        former.is_some_and(|both| both != (None, None) || default_plan_in(store, month).is_some())
+    };
+    user.first_month() <= month && (user.status != UserStatus::Erased || had_terms())
+}
+
+/// The plan of the month, after those that the member gave up within it. Terms hold by whole months, so those count no month.
+fn plans(
+    store: &dyn Store,
+    user: &User,
+    month: Month,
+    present: Option<MembershipPlanId>,
+) -> Vec<Line> {
+    let dates = keys::PLAN_DATES
+        .get(store, (month, user.id))
+        .unwrap_or_default();
+    let line = |plan, months, from, until| Line {
+        from,
+        until,
+        note: plan_grant(store, plan, month).map(|it| it.name.into()),
+        ..Line::new(Item::Plan, Kinds::default(), None, months)
+    };
+    let mut from = user.joined_on.0.filter(|it| Month::of(*it) == month);
+    let mut lines = Vec::new();
+    for (at, change) in dates.changes.iter().enumerate() {
+        let after = dates.changes.get(at + 1).map_or(present, |it| it.before);
+        let until = after.map_or(Some(change.date), |_| change.date.previous());
+        if from.or(month.dates().next()) < Some(change.date) {
+            lines.extend(change.before.map(|plan| line(plan, 0, from, until)));
+        }
+        from = Some(change.date);
+    }
+    let next = user
+        .next_plan
+        .0
+        .filter(|it| it.plan != user.plan.0)
+        .map(|it| it.from);
+    if next == Some(month) {
+        from = month.dates().next();
+    }
+    let until = dates
+        .until
+        .or(month.dates().last().filter(|_| next == Some(month.next())));
+    lines.extend(present.map(|plan| line(plan, 1, from, until)));
+    lines
+}
+
+/// A desk that is archived stays assigned, but is not invoiced any longer.
+fn assigned_desks(store: &dyn Store, user: &User, month: Month) -> Vec<Line> {
+    let mut lines = Vec::new();
+    for mut it in keys::ASSIGNED_DESK.all_of(store, user.id) {
+        if let Some(desk) = it
+            .period
+            .until
+            .is_none()
+            .then(|| keys::DESK.get(store, it.desk))
+            .flatten()
+        {
+            it.period.until = archived_on(store, &desk);
+            (it.kind, it.label) = (desk.kind(), desk.label);
+        }
+        lines.extend(
+            it.period
+                .line(Item::AssignedDesk(it.desk), month)
+                .map(|line| Line {
+                    kinds: Kinds::from_iter([it.kind]),
+                    note: Some(it.label.into()),
+                    ..line
+                }),
+        );
+    }
+    lines
+}

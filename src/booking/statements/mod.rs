@@ -1,0 +1,86 @@
+//! Statements: what each team, member and outside customer is to be invoiced for in a month.
+//!
+//! ```text
+//! charges, bookings and sales ─▶ a payer's lines now ─ closing ─▶ stored lines
+//!                                        └──── less ────┬───────────┘
+//!                                                       ▼
+//!                                     corrections, in the first open month
+//! ```
+//!
+//! The lines of an open month are worked out from stored facts, one payer at a time. Closing stores them. A later change only marks the
+//! payer's month, and its correction is the difference between the lines now and all that was invoiced for it. So whichever side of
+//! the closing a change falls on, it is counted once.
+
+pub mod closed;
+pub mod customer;
+pub mod line;
+pub mod member;
+pub mod names;
+pub mod sales;
+pub mod team;
+pub mod used;
+
+use crate::{
+    Command,
+    bookings::info::NewInfo,
+    command::Placement,
+    format::Since,
+    ids::{BookingId, DeskId, PassId, UserId},
+    named::named,
+    spaces::calendar::LocalDate,
+    statistics::Month,
+    text::Notice,
+};
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum StatementCommand {
+    /// Begins to close a month and the earlier ones. The proposer has checked that it has ended in every space. Operator and admins.
+    Close { month: Month },
+    /// Stores the lines of some more payers. System only.
+    ContinueClosing,
+    /// Charges a booking or a no-show to nobody. Staff of its space.
+    Waive { booking: BookingId, reason: Notice },
+    /// As [`Self::Waive`].
+    RemoveWaiver { booking: BookingId },
+    /// As [`Command::CreateBookingWithInfo`], beyond the allowances if need be. Staff of the desk's space.
+    Book {
+        /// Whether it records a visit that has begun, and was not booked.
+        is_visit: bool,
+        for_user: Option<UserId>,
+        desk: DeskId,
+        placement: Placement,
+        info: Option<NewInfo>,
+    },
+    /// Records the sales from before format 9 of the next [`sales::USERS_PER_STEP`] users. System only.
+    RecordSales {
+        after: UserId,
+        /// The local dates on which their passes were given.
+        passes: Vec<(PassId, LocalDate)>,
+    },
+}
+
+impl From<StatementCommand> for Command {
+    fn from(command: StatementCommand) -> Command {
+        Command::Statement {
+            since: Since,
+            command,
+        }
+    }
+}
+
+/// An exception that staff make for a booking.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Exception {
+    Waived,
+    WaiverRemoved,
+    OverageAllowed,
+    VisitRecorded,
+}
+
+named! { Exception:
+    Exception::Waived => "waived",
+    Exception::WaiverRemoved => "waiver_removed",
+    Exception::OverageAllowed => "overage_allowed",
+    Exception::VisitRecorded => "visit_recorded",
+}

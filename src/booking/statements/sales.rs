@@ -1,0 +1,133 @@
+//! Sales: passes, the dates of plans, assigned desks and teams. Their records outlive the things that were sold.
+
+use super::line::{Item, Line};
+use crate::{
+    ids::{DeskId, MembershipPlanId, UserId},
+    instant::Instant,
+    keys,
+    memberships::{allowance::Kinds, pass::Pass},
+    spaces::{calendar::LocalDate, desk_kind::DeskKind, layout::Desk},
+    statistics::Month,
+    store::Store,
+    text::Label,
+};
+use serde::{Deserialize, Serialize};
+
+/// How many users one step of recording the sales from before format 9 covers. The dates of their passes fit into a command.
+pub const USERS_PER_STEP: usize = 50;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SoldPass {
+    /// As it was given.
+    pub pass: Pass,
+    pub date: LocalDate,
+}
+
+impl SoldPass {
+    pub(crate) fn line(&self) -> Line {
+        let allowance = self.pass.allowance;
+        let mut line = Line::new(
+            Item::PassGiven(self.pass.id),
+            allowance.kinds,
+            Some(allowance.unit),
+            1,
+        );
+        (line.included, line.from) = (allowance.quantity().map(i64::from), Some(self.date));
+        self.describe(&mut line);
+        line
+    }
+
+    pub(crate) fn describe(&self, line: &mut Line) {
+        line.until = self.pass.expires_on;
+        line.note = self.pass.name.0.clone().map(String::from);
+    }
+}
+
+/// The dates on which a team existed, or a desk was assigned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Period {
+    pub(crate) first: Month,
+    /// `None` if it began before format 9.
+    pub(crate) from: Option<LocalDate>,
+    pub(crate) until: Option<LocalDate>,
+}
+
+impl Period {
+    pub(crate) fn starting(date: LocalDate) -> Period {
+        Period {
+            first: Month::of(date),
+            from: Some(date),
+            until: None,
+        }
+    }
+
+    /// Its line for a month that it touches.
+    pub(crate) fn line(self, item: Item, month: Month) -> Option<Line> {
+        let within = |date: Option<LocalDate>| date.filter(|it| Month::of(*it) == month);
+        let touches = self.first <= month && self.until.is_none_or(|it| month <= Month::of(it));
+        touches.then(|| Line {
+            from: within(self.from),
+            until: within(self.until),
+            ..Line::new(item, Kinds::default(), None, 1)
+        })
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct AssignedDesk {
+    pub(crate) desk: DeskId,
+    /// The date in its key.
+    pub(crate) recorded_on: LocalDate,
+    /// As they were when the period began or ended.
+    pub(crate) label: Label,
+    pub(crate) kind: DeskKind,
+    pub(crate) period: Period,
+    pub(crate) changed_at: Instant,
+}
+
+/// The date in UTC on which a desk or its space was archived.
+pub(crate) fn archived_on(store: &dyn Store, desk: &Desk) -> Option<LocalDate> {
+    let archived = desk
+        .archived
+        .0
+        .or_else(|| keys::SPACE.get(store, desk.space)?.archived.0)?;
+    LocalDate::from_days(archived.at.day().number())
+}
+
+/// The changes of a member's own plan within a month.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct PlanDates {
+    /// At most one a date, in order.
+    pub(crate) changes: Vec<PlanChanged>,
+    /// The last date of the month's plan, if it does not go on.
+    pub(crate) until: Option<LocalDate>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct PlanChanged {
+    pub(crate) date: LocalDate,
+    pub(crate) at: Instant,
+    pub(crate) before: Option<MembershipPlanId>,
+}
+
+/// Whether the sales and outside customers from before format 9 are recorded.
+#[must_use]
+pub fn is_complete(store: &dyn Store) -> bool {
+    next_step(store).is_none() && crate::query::is_history_indexed(store)
+}
+
+/// The user after whom the recording of former sales goes on; `None` once it is done.
+#[must_use]
+pub fn next_step(store: &dyn Store) -> Option<UserId> {
+    keys::SALES_PROGRESS
+        .get(store)
+        .unwrap_or(Some(UserId::NOBODY))
+}
+
+/// A user's passes whose sale is not recorded yet.
+#[must_use]
+pub fn unrecorded_passes(store: &dyn Store, user: UserId) -> Vec<Pass> {
+    let mut passes = keys::PASS.all_of(store, user);
+    passes.retain(|it| keys::SOLD_PASS.get(store, (user, it.id)).is_none());
+    passes
+}

@@ -1,0 +1,93 @@
+//! Golden bytes of what format 9 adds for statements.
+
+use mesto_booking::{
+    Instant, Refusal,
+    accounts::identity::Identity,
+    ids::{BookingId, PassId, TeamId, UserId},
+    ledger::EventKind,
+    memberships::terms::Timing,
+    spaces::calendar::LocalDate,
+    statements::{Exception, StatementCommand},
+    statistics::Month,
+};
+
+use super::Golden;
+use crate::world::{World, hour};
+
+#[test]
+fn the_commands_and_events_keep_their_bytes() {
+    let mut golden = Golden::open("statements");
+    let (month, booking, user) = (
+        Month::from_number(674),
+        BookingId::from_number(11),
+        UserId::from_number(2),
+    );
+    let today = LocalDate::new(2026, 3, 2).unwrap();
+    let mut world = World::new();
+    let desk = world.make_one_desk().2;
+    let (placement, for_user) = (world.place(desk, hour(2, 9)), Some(user));
+    for (name, command) in [
+        ("close", StatementCommand::Close { month }),
+        ("continue_closing", StatementCommand::ContinueClosing),
+        (
+            "waive",
+            StatementCommand::Waive {
+                booking,
+                reason: "Late".parse().unwrap(),
+            },
+        ),
+        ("remove_waiver", StatementCommand::RemoveWaiver { booking }),
+        (
+            "book",
+            StatementCommand::Book {
+                is_visit: true,
+                for_user,
+                desk,
+                placement,
+                info: None,
+            },
+        ),
+        (
+            "record_sales",
+            StatementCommand::RecordSales {
+                after: user,
+                passes: vec![(PassId::from_number(5), today)],
+            },
+        ),
+    ] {
+        golden.pin(name, mesto_booking::Command::from(command));
+    }
+    golden.pin(
+        "timing",
+        Timing {
+            today,
+            postponed_until: Some(Instant::from_ms(7)),
+        },
+    );
+    golden.pin("month_not_ended", Refusal::MonthNotEnded);
+    let exceptions = [
+        Exception::Waived,
+        Exception::WaiverRemoved,
+        Exception::OverageAllowed,
+        Exception::VisitRecorded,
+    ];
+    golden.pin(
+        "exceptions",
+        Vec::from(exceptions.map(|what| EventKind::Exception { booking, what })),
+    );
+    let (team, from) = (Some(TeamId::from_number(3)), Some(month));
+    golden.pin(
+        "identities",
+        vec![
+            Identity::NextTeamSet { user, team, from },
+            Identity::MonthClosed { month },
+        ],
+    );
+}
+
+#[test]
+fn the_records_keep_their_bytes() {
+    let world = crate::released::statements::world();
+    Golden::open("statements_stored")
+        .pin_records(&world.store, |byte| (0xd8..=0xef).contains(&byte));
+}

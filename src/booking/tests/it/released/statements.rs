@@ -1,0 +1,192 @@
+//! A history with every command and record of statements.
+
+use mesto_booking::{
+    Actor, Command, Outcome,
+    accounts::account::DetailsChange,
+    bookings::info::{Guest, NewInfo},
+    format::{Added, Since},
+    ids::UserId,
+    instant::DAY_MS,
+    memberships::{
+        MembershipCommand,
+        allowance::{Allowance, Unit},
+        pass::PassDetails,
+        plan::PlanChange,
+        team::TeamChange,
+        terms::{MembershipChange, NextTeam},
+    },
+    statements::StatementCommand,
+    statistics::Month,
+};
+
+use crate::{
+    retention::{keep_for, pass_until},
+    world::{World, hour, local_of, moment},
+};
+
+fn change_membership(world: &mut World, command: MembershipCommand) -> Outcome {
+    world.must(
+        Actor::Operator,
+        Command::Membership {
+            since: Since,
+            command,
+        },
+    )
+}
+
+pub(crate) fn world() -> World {
+    let mut world = World::new();
+    let (_, _, desk) = world.make_one_desk();
+    let [anna, boris] = ["anna", "boris"].map(|name| world.register(name));
+    let (since, staff, today) = (Since, Actor::Operator, local_of(moment(0, 0)).date);
+    let month = Month::of(today);
+    let allowance = Allowance {
+        unit: Unit::Hours,
+        amount: Some(1),
+        kinds: Default::default(),
+        overage: false,
+    };
+    let change = PlanChange {
+        name: "Flex".parse().ok(),
+        ..PlanChange::default()
+    };
+    let Outcome::MembershipPlan(plan) = change_membership(
+        &mut world,
+        MembershipCommand::SavePlan {
+            plan: None,
+            change,
+            expected_version: None,
+        },
+    ) else {
+        panic!("a plan is saved");
+    };
+    let change = TeamChange {
+        name: "Acme".parse().ok(),
+        allowances: Some(vec![allowance]),
+        zones: None,
+    };
+    let Outcome::Team(team) = change_membership(
+        &mut world,
+        MembershipCommand::SaveTeam {
+            since,
+            team: None,
+            change,
+            expected_version: None,
+        },
+    ) else {
+        panic!("a team is saved");
+    };
+    let set_terms = |user, plan, team, next_team| {
+        let membership = MembershipChange {
+            team: Some(team),
+            next_team: Added(next_team),
+            ..MembershipChange::default()
+        };
+        let details = Added(Some(DetailsChange {
+            membership,
+            ..DetailsChange::default()
+        }));
+        Command::ChangeUser {
+            user,
+            role: None,
+            disabled: None,
+            plan: Added(Some(plan)),
+            details,
+            expected_version: None,
+        }
+    };
+    world.must(staff, set_terms(anna, Some(plan.id), Some(team.id), None));
+    let details = Added(Some(PassDetails {
+        name: "Trial".parse().ok(),
+        given_on: today,
+    }));
+    change_membership(
+        &mut world,
+        MembershipCommand::GivePass {
+            since,
+            user: boris,
+            allowance,
+            expires_on: None,
+            details,
+        },
+    );
+    let book = |world: &mut World, user, interval, is_visit, info| {
+        let (for_user, placement) = (Some(user), world.place(desk, interval));
+        match world.must(
+            staff,
+            StatementCommand::Book {
+                is_visit,
+                for_user,
+                desk,
+                placement,
+                info,
+            }
+            .into(),
+        ) {
+            Outcome::Booking(booking) => booking.id,
+            other => panic!("{other:?}"),
+        }
+    };
+    let guest = Some(Guest {
+        name: "Gil".parse().unwrap(),
+        email: None,
+    });
+    book(
+        &mut world,
+        UserId::NOBODY,
+        hour(2, 9),
+        false,
+        Some(NewInfo {
+            guest,
+            ..NewInfo::default()
+        }),
+    );
+    book(&mut world, boris, hour(2, 10), false, None);
+    let [_, booking] = [11, 12].map(|at| book(&mut world, anna, hour(2, at), false, None));
+
+    let (early, reason) = (StatementCommand::Close { month }, "Late".parse().unwrap());
+    assert!(world.submit(staff, early.clone().into()).result.is_err());
+    pass_until(&mut world, moment(40, 0));
+    world.must(staff, early.into());
+    world.must(Actor::System, StatementCommand::ContinueClosing.into());
+    let waive = StatementCommand::Waive { booking, reason };
+    world.must(staff, waive.into());
+    world.must(staff, StatementCommand::RemoveWaiver { booking }.into());
+    book(&mut world, anna, hour(3, 9), true, None);
+    let (after, passes) = (UserId::NOBODY, Vec::new());
+    world.must(
+        Actor::System,
+        StatementCommand::RecordSales { after, passes }.into(),
+    );
+
+    keep_for(&mut world, Some(365), Some(32));
+    pass_until(&mut world, moment(70, 0));
+    world.must(
+        staff,
+        StatementCommand::Close {
+            month: month.next(),
+        }
+        .into(),
+    );
+    world.must(Actor::System, StatementCommand::ContinueClosing.into());
+    let assign = MembershipCommand::AssignDesk {
+        desk,
+        owner: Some(anna),
+        active: None,
+    };
+    change_membership(&mut world, assign);
+    book(&mut world, anna, hour(71, 9), false, None);
+    book(&mut world, anna, hour(4, 9), true, None);
+    let from = Month::in_utc_at(moment(70, 0).plus_ms(62 * DAY_MS));
+    let starts_at = mesto_booking::memberships::month::in_utc(from)
+        .unwrap()
+        .starts();
+    let next = NextTeam {
+        team: Some(team.id),
+        is_manager: true,
+        from,
+        starts_at,
+    };
+    world.must(staff, set_terms(anna, None, None, Some(Some(next))));
+    world
+}
