@@ -36,6 +36,7 @@ pub mod response;
 mod routes;
 pub mod server;
 pub mod spaces;
+pub mod statements;
 mod strict_json;
 pub mod webhooks;
 pub mod wire;

@@ -156,6 +156,7 @@ codes! {
     ApprovalPending = "approval_pending", CONFLICT, false, "The booking is not approved yet";
     NotPending = "not_pending", CONFLICT, false, "The booking does not await a decision";
     OverCapacity = "over_capacity", CONFLICT, false, "The room is too small";
+    MonthNotEnded = "month_not_ended", CONFLICT, false, "The month has not ended in every space";
     TeamNameTaken = "team_name_taken", CONFLICT, false, "Another team has this name";
     TeamInUse = "team_in_use", CONFLICT, false, "The team still has members";
     AlreadyInTeam = "already_in_team", CONFLICT, false, "The user is in a team already";
@@ -466,7 +467,7 @@ impl From<Failure> for Problem {
             Failure::Control(error) => error.into(),
             Failure::Fields(errors) => Self::fields(errors),
             Failure::Questions(open) => Self::fields(open.errors),
-            Failure::Overage(_) | Failure::Affects(_) => Failure::Internal("a page has not shown its warning").into(),
+            Failure::Overage(_) | Failure::Affects(_) | Failure::NewTerms(_) => Failure::Internal("a page has not shown its warning").into(),
             Failure::Unauthenticated => {
                 Self::new(Code::Unauthenticated, "sign in and send the access token")
             }

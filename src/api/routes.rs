@@ -43,6 +43,7 @@ fn table() -> Vec<Operation> {
         // The user's own account.
         accounts::me { show, change, erase, change_password, export }
         memberships::plans { mine }
+        statements::months { mine }
         memberships::my_team { show, bookings, remove_member }
         memberships::my_team { invite, invitations, accept, delete_invitation }
         memberships::assignments { mine }
@@ -60,6 +61,7 @@ fn table() -> Vec<Operation> {
         branding { show_logo }
         // Bookings.
         bookings::booking { create, list, check, show, change, cancel, end }
+        statements::waivers { waive, remove }
         bookings::check_ins { check_in, check_in_at_desk, record_arrival }
         // Waitlists.
         bookings::waitlist { join, list, show, leave, confirm }
@@ -85,7 +87,8 @@ fn table() -> Vec<Operation> {
         memberships::plans { create, list, show, change, delete }
         memberships::teams { create, list, show, change, delete }
         memberships::passes { give, list, remove }
-        memberships::usage { show }
+        statements::usage { show }
+        statements::months { show, close }
         exports { download }
         bookings::feeds { of_desk }
         bookings::check_ins { code, qr }

@@ -34,6 +34,8 @@ pub enum Failure {
     Overage(Vec<Use>),
     /// A form's edit would affect bookings, and its user has not seen them.
     Affects(Box<crate::bookings::review::Affected>),
+    /// A form's new terms would change days that are over, and its user has not seen how.
+    NewTerms(Box<crate::memberships::new_terms::Effects>),
     /// No valid access token.
     Unauthenticated,
     /// An access token whose time is over.
@@ -169,7 +171,7 @@ impl Failure {
     pub fn is_question(&self) -> bool {
         matches!(
             self,
-            Self::Questions(_) | Self::Overage(_) | Self::Affects(_)
+            Self::Questions(_) | Self::Overage(_) | Self::Affects(_) | Self::NewTerms(_)
         )
     }
 
@@ -190,6 +192,7 @@ impl Failure {
                 | Self::Questions(_)
                 | Self::Overage(_)
                 | Self::Affects(_)
+                | Self::NewTerms(_)
                 | Self::NotFound(_)
                 | Self::Forbidden
                 | Self::Unverified

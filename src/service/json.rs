@@ -90,6 +90,7 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         | EventKind::Declined { booking }
         | EventKind::StaffEmailDue { booking, .. }
         | EventKind::DetailsChanged { booking }
+        | EventKind::Exception { booking, .. }
         | EventKind::AttendeeEmailDue { booking, .. } => {
             json!({"booking": booking.to_string()})
         }
@@ -126,6 +127,10 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         EventKind::Identity(Identity::NextPlanSet { plan, from, .. }) => {
             json!({"plan": plan.map(|it| it.to_string()), "from": from.map(|it| format!("{it}-01"))})
         }
+        EventKind::Identity(Identity::NextTeamSet { team, from, .. }) => {
+            json!({"team": team.map(|it| it.to_string()), "from": from.map(|it| format!("{it}-01"))})
+        }
+        EventKind::Identity(Identity::MonthClosed { month }) => json!({"month": month.to_string()}),
         EventKind::Identity(Identity::TeamSaved { team } | Identity::TeamDeleted { team }) => {
             json!({"team": team.to_string()})
         }

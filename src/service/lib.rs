@@ -40,6 +40,7 @@ mod secrets;
 pub mod settings;
 mod setup;
 pub mod spaces;
+pub mod statements;
 pub mod text;
 pub mod timers;
 pub mod webhooks;

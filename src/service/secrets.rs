@@ -89,11 +89,13 @@ impl Service {
         };
         let reply = match command(&secret) {
             Ok(command) => {
+                let (month, timing) = self.calendar_for(actor, &command, Default::default())?;
                 let envelope = Envelope {
                     dedup,
                     fingerprint,
                     actor,
-                    month: self.month_for(&command)?,
+                    month,
+                    timing,
                     command,
                     draw,
                 };

@@ -45,6 +45,13 @@ impl Service {
             .await
     }
 
+    /// For how many days after a month's end its lines keep the name of a deleted account.
+    #[must_use]
+    pub fn invoice_names_days(&self) -> u16 {
+        let read = self.read_local(|view| self.settings_in(view).invoice_names_days.0);
+        read.ok().and_then(|it| it.value).unwrap_or(0)
+    }
+
     fn settings_in(&self, view: &ReadView<'_>) -> Settings {
         query::settings_in_force(view.store, self.replica.format())
     }
@@ -86,8 +93,13 @@ impl Service {
             .switch(since::FRONT_DESK_SEARCH, change.front_desk_sees_members)
             .await?;
         // The defaults of retention need no new format either.
-        let wanted = change.retention;
-        let is_default = wanted.anonymize_after_days.flatten().is_none()
+        let mut wanted = change.retention;
+        // An older format keeps no names, which is what 0 asks for.
+        if wanted.invoice_names_days.0 == Some(0) && !self.has_statements() {
+            wanted.invoice_names_days = Added(None);
+        }
+        let is_default = wanted.invoice_names_days.0.is_none()
+            && wanted.anonymize_after_days.flatten().is_none()
             && wanted
                 .guest_retention_days
                 .is_none_or(|days| days == DEFAULT_GUEST_RETENTION_DAYS);

@@ -27,7 +27,7 @@ impl Service {
                 self.resolve_waitlists().await;
                 self.recount_bookings().await;
                 self.review_bookings().await;
-                self.index_history().await;
+                self.continue_statements().await;
             }
         }
     }

@@ -8,7 +8,6 @@
 //! A retry must get the first reply even if the command can no longer be built, for example because the booking has moved. So a
 //! use case that computes its command from the state calls [`Service::replay_or`] before it fails by itself.
 
-use mesto_booking::statistics::Month;
 use std::{fmt, time::Duration};
 
 use bytes::Bytes;
@@ -22,6 +21,7 @@ use crate::{
     Consistency, Context, Failure, Service,
     entropy::random,
     limits::{CATCH_UP_TRIES, IDEMPOTENCY_KEY_BYTES, SCHEDULE_RETRIES},
+    memberships::new_terms::TermsStart,
     replica::ProposeError,
 };
 
@@ -58,6 +58,8 @@ pub struct Write {
     pub key: Option<IdempotencyKey>,
     /// The fingerprint of the client's original request.
     pub fingerprint: Fingerprint,
+    /// For a write that changes a plan or a team.
+    pub terms_start: TermsStart,
 }
 
 /// The outcome of a decided command.
@@ -101,6 +103,7 @@ impl Write {
             context: context.clone(),
             key: None,
             fingerprint: Fingerprint::of(&[]),
+            terms_start: TermsStart::default(),
         }
     }
 
@@ -128,9 +131,18 @@ impl Service {
         write: &Write,
         command: Command,
     ) -> Result<Proposed, Failure> {
-        let dedup = write.dedup(self, actor);
-        self.propose_as(&write.context, actor, dedup, write.fingerprint, command)
-            .await
+        let (month, timing) = self.calendar_for(actor, &command, write.terms_start)?;
+        let (dedup, fingerprint) = (write.dedup(self, actor), write.fingerprint);
+        let envelope = Envelope {
+            dedup,
+            fingerprint,
+            actor,
+            command,
+            month,
+            timing,
+            draw: None,
+        };
+        into_proposed(self.send(&write.context, &envelope).await?)
     }
 
     /// As [`Self::propose`], under a dedup key of the caller's making.
@@ -142,25 +154,17 @@ impl Service {
         fingerprint: Fingerprint,
         command: Command,
     ) -> Result<Proposed, Failure> {
+        let (month, timing) = self.calendar_for(actor, &command, TermsStart::default())?;
         let envelope = Envelope {
             dedup,
             fingerprint,
             actor,
-            month: self.month_for(&command)?,
             command,
+            month,
+            timing,
             draw: None,
         };
         into_proposed(self.send(context, &envelope).await?)
-    }
-
-    /// See [`Envelope::month`].
-    pub(super) fn month_for(&self, command: &Command) -> Result<format::Added<8, Month>, Failure> {
-        if !command.changes_terms() || !format::has_allowances(self.replica.format()) {
-            return Ok(format::Added(None));
-        }
-        Ok(format::Added(
-            self.read_local(crate::memberships::latest_month)?.value,
-        ))
     }
 
     /// Proposes a command until it is decided. A stored refusal counts as a decision.

@@ -45,6 +45,7 @@ pub(crate) async fn create(
     let wanted = value.parse()?;
     let details = &NewDetails {
         info: value.info()?,
+        exception: value.exception(),
         answers: value.answers,
     };
     let service = &app.service;

@@ -294,6 +294,7 @@ impl WriteHead {
         let fingerprint =
             Fingerprint::of(&[self.method.as_bytes(), self.path.as_bytes(), canonical]);
         Write {
+            terms_start: Default::default(),
             context: self.context,
             key: self.key,
             fingerprint,

@@ -1,11 +1,10 @@
-//! API handlers for memberships: plans, teams, passes, assigned desks, and usage by member.
+//! API handlers for memberships: plans, teams, passes, and assigned desks.
 
 pub(crate) mod assignments;
 pub(crate) mod my_team;
 pub(crate) mod passes;
 pub(crate) mod plans;
 pub(crate) mod teams;
-pub(crate) mod usage;
 pub mod wire;
 
 use mesto_booking::statistics::Month;

@@ -31,9 +31,8 @@ pub(crate) async fn give(
     PathText(user): PathText,
     request: Json<NewPass>,
 ) -> Result<JsonResponse<PassBody>, Problem> {
-    let given = app
-        .service
-        .give_pass(&staff, &request.write, &user, request.value.parse()?);
+    let pass = request.value.parse()?;
+    let given = app.service.give_pass(&staff, &request.write, &user, &pass);
     Ok(JsonResponse::created(given.await?, |pass| {
         PassBody::show(&pass)
     }))
@@ -59,7 +58,7 @@ pub(crate) async fn list(
 
 /// Remove a pass
 ///
-/// The bookings that it covers stay covered. The front desk may call this where the setting `front_desk_sees_members` is on.
+/// The bookings that it covers stay covered. An unused pass that has not expired also leaves the statement. The front desk may call this where the setting `front_desk_sees_members` is on.
 #[utoipa::path(delete, path = "/api/v1/admin/users/{user}/passes/{pass}", tag = "admin", operation_id = "remove_pass",
     params(("user" = String, Path, description = "The user's id or email address"), ("pass" = String, Path, description = "The id of the pass")),
     responses((status = 204, description = "The pass is removed")))]

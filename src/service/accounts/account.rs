@@ -286,6 +286,7 @@ impl Service {
             .await?;
         let fingerprint = Fingerprint::of(&[b"POST /me/password", hash.expose().as_bytes()]);
         let write = Write {
+            terms_start: Default::default(),
             context: context.clone(),
             key: key.cloned(),
             fingerprint,

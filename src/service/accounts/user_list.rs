@@ -96,7 +96,8 @@ impl Service {
         let found = self.read_as_admin(admin, |view| {
             let user = user_named(view, name).ok_or(Failure::NotFound("user"))?;
             let gives = matches!(membership.team, Some(Some(_)))
-                || matches!(membership.next_plan, Some(Some((Some(_), _))));
+                || matches!(membership.next_plan, Some(Some((Some(_), _))))
+                || matches!(membership.next_team, Some(Some((Some(_), ..))));
             if gives || matches!(plan, Some(Some(_))) || membership.manages_team == Some(true) {
                 check_recipient(view, name, &user)?;
             }
@@ -186,6 +187,7 @@ impl Service {
         let password_hash = self.hash(write.key.as_ref(), &scope, password).await?;
         // The request's own fingerprint is a fast hash of the password, and must not be stored.
         let write = Write {
+            terms_start: Default::default(),
             context: write.context.clone(),
             key: write.key.clone(),
             fingerprint: Fingerprint::of(&[scope.as_bytes(), password_hash.expose().as_bytes()]),

@@ -18,6 +18,7 @@ use mesto_booking::{
     ids::{BookingId, DeskId, SpaceId, UserId},
     meetings::{DetailsChange, MeetingCommand, attendee::Person, question::Answer},
     query,
+    statements::StatementCommand,
     text::{Notice, Title},
 };
 
@@ -51,6 +52,16 @@ pub struct NewDetails {
     /// Without the answers.
     pub info: NewInfo,
     pub answers: GivenAnswers,
+    pub exception: Option<StaffException>,
+}
+
+/// A booking that only staff can make.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum StaffException {
+    /// It may go beyond an allowance that permits no overage.
+    Overage,
+    /// It records a visit that has begun, with overage if need be.
+    Visit,
 }
 
 /// A change of a booking. Omitted fields keep their values; a new start without an end keeps the length.
@@ -125,7 +136,11 @@ impl Service {
         write: &Write,
         channel: Channel,
         wanted: NewBooking,
-        NewDetails { info, answers }: &NewDetails,
+        NewDetails {
+            info,
+            answers,
+            exception,
+        }: &NewDetails,
     ) -> Result<Indexed<ShownBooking>, Failure> {
         let prepare = |view: &ReadView<'_>| {
             let (for_user, desk, mut stored) = (wanted.user, wanted.desk, Ok(Added(None)));
@@ -143,7 +158,20 @@ impl Service {
                 answers: stored?,
                 ..info.clone()
             };
-            let command = if info == NewInfo::default() {
+            let command = if let Some(exception) = *exception {
+                let (is_visit, info) = (
+                    exception == StaffException::Visit,
+                    Some(info).filter(|it| *it != NewInfo::default()),
+                );
+                StatementCommand::Book {
+                    is_visit,
+                    for_user,
+                    desk,
+                    placement,
+                    info,
+                }
+                .into()
+            } else if info == NewInfo::default() {
                 Command::CreateBooking {
                     for_user,
                     desk,

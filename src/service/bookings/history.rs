@@ -1,9 +1,8 @@
 //! A member's list of their own bookings, by creation or by start.
 
 use mesto_booking::{
-    Actor, Command, Instant,
+    Actor, Instant,
     bookings::booking::BookingStatus,
-    format::{self, Since},
     ids::UserId,
     query::{self, BookingFilter, Page},
 };
@@ -60,18 +59,6 @@ impl Service {
     ) -> Result<Indexed<(Vec<ShownBooking>, Option<Next>)>, Failure> {
         self.read_own(caller, consistency, |view| page(view, caller.user, listing))
             .await
-    }
-
-    /// Takes some steps of indexing the bookings from before format 9. Until that is done, a list by start reads all of its user's.
-    #[crate::boxed]
-    pub async fn index_history(&self) {
-        self.take_steps("history", |view| {
-            let is_due = format::indexes_history(view.format)
-                && !query::is_history_indexed(view.store)
-                && query::head(view.store).totals.users > 0;
-            is_due.then_some(Command::IndexHistory { since: Since })
-        })
-        .await;
     }
 }
 

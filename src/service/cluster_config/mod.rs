@@ -224,6 +224,7 @@ impl Service {
             changes.retain(|key, _| view.value.get(key).is_none_or(|it| !it.source.is_local()));
         }
         let write = Write {
+            terms_start: Default::default(),
             fingerprint: fingerprint(&changes),
             ..write.clone()
         };

@@ -162,16 +162,19 @@ impl Csv {
     }
 
     /// Writes a number that is given in hundredths. Where the separator is a semicolon, the decimal mark is a comma.
-    pub fn hundredths(&mut self, number: Option<u64>) {
+    pub fn hundredths(&mut self, number: Option<i64>) {
         let Some(number) = number.filter(|it| it % 100 != 0) else {
-            return self.optional(number.map(|it| it / 100));
+            return self.field(&number.map_or(String::new(), |it| (it / 100).to_string()));
         };
+        let (sign, number) = (if number < 0 { "-" } else { "" }, number.abs());
         let mark = if self.dialect == (Dialect::Spreadsheet { separator: ';' }) {
             ','
         } else {
             '.'
         };
-        self.field(format!("{}{mark}{:02}", number / 100, number % 100).trim_end_matches('0'));
+        self.field(
+            format!("{sign}{}{mark}{:02}", number / 100, number % 100).trim_end_matches('0'),
+        );
     }
 
     pub fn end(&mut self) {

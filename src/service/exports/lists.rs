@@ -27,7 +27,7 @@ use crate::{
     Failure, ReadView, Service,
     collation::sort_by_name,
     imports::file::{UNNAMED_GUEST, guest_cell},
-    memberships::usage::Usage,
+    statements::usage::Usage,
 };
 
 const EMAIL: Heading<'_> = ("email", 32);
@@ -381,7 +381,7 @@ pub(super) fn usage(sheet: &mut Sheet, usage: &Usage) -> Result<(), Failure> {
         .into_iter()
         .chain(minutes.map(|name| (name, 22)));
     sheet.header(&Vec::from_iter(headings))?;
-    let month = usage.month.to_string();
+    let month = usage.statement.month.to_string();
     for member in &usage.members {
         let plan = text(member.plan.as_ref());
         let own = DeskKind::ALL.map(|kind| member.used.own_minutes(kind));
@@ -390,7 +390,12 @@ pub(super) fn usage(sheet: &mut Sheet, usage: &Usage) -> Result<(), Failure> {
             .into_iter()
             .chain(guests)
             .chain([member.used.upcoming_minutes()]);
-        let texts = [month.as_str(), member.email(), member.name(), &plan].map(Text);
+        let texts = [
+            Cell::Date(&month),
+            Text(member.email()),
+            Text(member.name()),
+            Text(&plan),
+        ];
         sheet.row(texts.into_iter().chain(minutes.map(|it| Number(Some(it)))))?;
     }
     Ok(())

@@ -123,7 +123,7 @@ impl Service {
         if subject == Subject::Usage {
             let read = self.usage(admin, Consistency::LOCAL, selection.month, named);
             let read = usage.insert(read.await?.value);
-            name = format!("{name}-{}", read.month);
+            name = format!("{name}-{}", read.statement.month);
         }
         let mut statement = None;
         if subject == Subject::Statement {

@@ -11,9 +11,11 @@ use crate::Failure;
 
 pub(super) enum Cell<'a> {
     Text(&'a str),
+    /// A month or a date in ISO 8601, which programs read.
+    Date(&'a str),
     Number(Option<u64>),
     /// A number with up to two decimals.
-    Hundredths(Option<u64>),
+    Hundredths(Option<i64>),
     /// Shown in its local time.
     Time(&'a Zoned),
 }
@@ -94,6 +96,7 @@ impl Sheet {
                 for cell in cells {
                     match cell {
                         Cell::Text(text) => csv.name(text),
+                        Cell::Date(text) => csv.text(text),
                         Cell::Number(number) => csv.optional(number),
                         Cell::Hundredths(number) => csv.hundredths(number),
                         Cell::Time(at) => csv.text(&time_text(at)),
@@ -131,13 +134,15 @@ impl Xlsx {
     fn write(&mut self, row: u32, column: u16, cell: &Cell<'_>) -> Result<(), XlsxError> {
         let sheet = self.workbook.worksheet_from_index(0)?;
         match *cell {
-            Cell::Text("") | Cell::Number(None) | Cell::Hundredths(None) => return Ok(()),
+            Cell::Text("") | Cell::Date("") | Cell::Number(None) | Cell::Hundredths(None) => {
+                return Ok(());
+            }
             Cell::Hundredths(Some(number)) => sheet.write_number(
                 row,
                 column,
-                f64::from(u32::try_from(number).unwrap_or(u32::MAX)) / 100.0,
+                f64::from(i32::try_from(number).unwrap_or(i32::MAX)) / 100.0,
             ),
-            Cell::Text(text) => {
+            Cell::Text(text) | Cell::Date(text) => {
                 sheet.write_string_with_format(row, column, guarded_for_workbook(text), &self.text)
             }
             Cell::Number(Some(number)) => {

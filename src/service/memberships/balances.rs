@@ -1,13 +1,13 @@
 //! A member's plan and allowances in a month, and the time zone that says which month it is for them.
 
 use mesto_booking::{
-    ids::{MembershipPlanId, SpaceId, UserId},
+    ids::{SpaceId, UserId},
     instant::MINUTE_MS,
     memberships::{
         balance::{self, Balance},
         plan::MembershipPlan,
         settlement,
-        terms::NextPlan,
+        terms::{NextPlan, NextTeam, plan_as_of},
     },
     query,
     spaces::{calendar::LocalDate, desk_kind::DeskKind, layout::Space},
@@ -32,6 +32,8 @@ pub struct MemberMonth {
     pub team: Option<Name>,
     /// The month in which the plan changes, and the name of the plan from then on.
     pub next_plan: Option<(Month, Option<Name>)>,
+    /// The same for the team.
+    pub next_team: Option<(Month, Option<Name>)>,
 }
 
 impl MemberMonth {
@@ -59,12 +61,8 @@ impl Service {
 pub(crate) fn member_month(view: &ReadView<'_>, id: UserId, month: Option<Month>) -> MemberMonth {
     let current = Month::of(today_for(view, id));
     let month = month.unwrap_or(current);
-    let plan_of = |id: Option<MembershipPlanId>| query::membership_plan(view.store, id?);
-    let plan = if month < current {
-        plan_of(settlement::terms(view.store, id, month).plan)
-    } else {
-        query::plan_in_month(view.store, id, month)
-    };
+    let plan = settlement::terms(view.store, id, month).plan;
+    let plan = plan.and_then(|it| plan_as_of(view.store, it, month));
     let user = query::user(view.store, id);
     let team = user
         .as_ref()
@@ -75,13 +73,22 @@ pub(crate) fn member_month(view: &ReadView<'_>, id: UserId, month: Option<Month>
             query::plan_in_month(view.store, id, next.from).map(|it| it.name),
         )
     };
+    let with_team = |next: NextTeam| {
+        (
+            next.from,
+            next.team
+                .and_then(|it| query::team(view.store, it))
+                .map(|it| it.name),
+        )
+    };
     MemberMonth {
         plan,
         month,
         booked_ms: query::booked_in_month_ms(view.store, id, month),
         balances: balance::of_member(view.store, id, month),
         team: team.map(|it| it.name),
-        next_plan: user.and_then(|it| it.next_plan.0).map(named),
+        next_plan: user.as_ref().and_then(|it| it.next_plan.0).map(named),
+        next_team: user.and_then(|it| it.next_team.0).map(with_team),
     }
 }
 
@@ -144,6 +151,6 @@ fn time_zone(view: &ReadView<'_>, space: Option<Space>) -> TimeZoneName {
 }
 
 /// The month that it is now in a space, by default the oldest one.
-pub(super) fn current_month(view: &ReadView<'_>, space: Option<Space>) -> Month {
+pub(crate) fn current_month(view: &ReadView<'_>, space: Option<Space>) -> Month {
     Month::of(LocalTime::of(view.now, &time_zone(view, space)).date)
 }

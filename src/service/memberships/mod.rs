@@ -1,17 +1,20 @@
-//! Use cases of memberships: plans, teams, passes, assigned desks, usage by member and the month's statement.
+//! Use cases of memberships: plans, teams, passes and assigned desks.
 
 pub mod assignments;
 pub mod balances;
 pub mod my_team;
+pub mod new_terms;
 pub mod passes;
 pub mod plans;
-pub mod statement;
 pub mod teams;
-pub mod usage;
 
 use mesto_booking::{
-    Command, format::Since, ids::SpaceId, memberships::MembershipCommand, query,
-    spaces::layout::Space, statistics::Month,
+    Command,
+    format::Since,
+    ids::SpaceId,
+    memberships::MembershipCommand,
+    query,
+    spaces::{calendar::LocalDate, layout::Space},
 };
 
 use crate::{ReadView, spaces::local_time::LocalTime};
@@ -34,10 +37,8 @@ pub(crate) fn all_spaces(view: &ReadView<'_>) -> Vec<Space> {
     }
 }
 
-/// The latest month that has begun in any space; `None` without a space.
-pub(crate) fn latest_month(view: &ReadView<'_>) -> Option<Month> {
+/// Today's date in each space that is in use.
+pub(crate) fn local_dates(view: &ReadView<'_>) -> impl Iterator<Item = LocalDate> {
     let in_use = all_spaces(view).into_iter().filter(|it| !it.is_archived());
-    in_use
-        .map(|it| Month::of(LocalTime::of(view.now, &it.details.time_zone).date))
-        .max()
+    in_use.map(|it| LocalTime::of(view.now, &it.details.time_zone).date)
 }

@@ -1,28 +1,26 @@
 //! A team as its members and managers see it, and the invitations to it.
 
 use mesto_booking::{
+    Instant, Interval,
     accounts::account::User,
     format::Since,
-    ids::{TeamInvitationId, UserId},
+    ids::{TeamId, TeamInvitationId, UserId},
     memberships::{
         MembershipCommand,
         balance::{self, Balance},
-        charges::Source,
-        month,
+        charged_time::parts,
+        month::{self, Booked},
+        settlement,
         team::{Team, TeamInvitation},
         terms::team_grant,
     },
     query,
+    statements::{line::Line, used::Used},
     statistics::Month,
     text::{Email, Name},
 };
 
-use super::{
-    balances::today_for,
-    command,
-    statement::{Line, lines_of},
-    usage::Used,
-};
+use super::{balances::today_for, command};
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
     accounts::user_list::user_named, bookings::shown::ShownBooking, collation::sort_by_name,
@@ -44,7 +42,9 @@ pub struct MyTeam {
 #[derive(Debug, Clone)]
 pub struct TeamMember {
     pub user: User,
-    /// The bookings in the month since the member joined.
+    /// Such a member is listed for the months in which they were in the team, or that it pays for.
+    pub has_left: bool,
+    /// The bookings in the month while the member was in the team.
     pub used: Used,
     /// The member's share of the team's allowances.
     pub charged: Vec<Line>,
@@ -66,7 +66,7 @@ impl Service {
             let allowances = team_grant(view.store, team.id, month)?.allowances;
             let (mut users, mut invitations) = (Vec::new(), Vec::new());
             if is_manager {
-                users = query::members_of_team(view.store, team.id);
+                users = members_in(view, team.id, month);
                 invitations = query::invitations_of_team(view.store, team.id);
                 invitations.retain(|it| it.is_open(view.store, view.now));
             }
@@ -88,19 +88,17 @@ impl Service {
         let Some((mut mine, mut users)) = value else {
             return Ok(Indexed { value: None, index });
         };
-        sort_by_name(&mut users, User::name);
-        for user in users {
+        sort_by_name(&mut users, |it| it.user.name());
+        for member in users {
             let member = self.read_local(|view| {
-                let mut used = Used::default();
-                for booking in bookings_since_joining(view, &user, mine.month) {
-                    used.add(&booking, mine.month, view.now);
-                }
-                let mut charged = lines_of(view, user.id, mine.month).1;
-                charged.retain(|it| it.key.source == Source::Team(mine.team.id));
+                let parts = parts(member.bookings(view, mine.month), mine.month, view.format);
+                let user = member.user;
+                let charges = balance::charges(view.store, user.id, mine.month);
                 TeamMember {
+                    has_left: user.team() != Some(mine.team.id),
+                    used: Used::with_no_shows(&parts, view.now),
+                    charged: Line::of_share(&charges, mine.team.id),
                     user,
-                    used,
-                    charged,
                 }
             });
             mine.members.push(member?.value);
@@ -123,17 +121,18 @@ impl Service {
         let first = self.read_own(caller, consistency, |view| {
             let team = query::managed_team(view.store, caller.actor())?;
             let month = month.unwrap_or_else(|| Month::of(today_for(view, caller.user)));
-            Some((query::members_of_team(view.store, team), month))
+            Some((members_in(view, team, month), month))
         });
         let Indexed {
             value: (users, month),
             index,
         } = first.await?.found_or(Failure::Forbidden)?;
         let mut value = Vec::new();
-        for user in users {
+        for member in users {
             self.read_local(|view| {
-                for booking in bookings_since_joining(view, &user, month) {
-                    value.push((user.clone(), view.show(&booking, caller.actor())));
+                let bookings = member.bookings(view, month).into_iter();
+                for booking in bookings.filter_map(|it| query::booking(view.store, it.id)) {
+                    value.push((member.user.clone(), view.show(&booking, caller.actor())));
                 }
             })?;
             tokio::task::yield_now().await;
@@ -243,18 +242,48 @@ impl Service {
     }
 }
 
-fn bookings_since_joining(
-    view: &ReadView<'_>,
-    user: &User,
-    month: Month,
-) -> Vec<mesto_booking::bookings::booking::Booking> {
-    let mut all = month::bookings(view.store, user.id, month);
-    all.retain(|it| {
-        user.team
-            .0
-            .is_some_and(|own| it.interval.ends() > own.joined_at)
-    });
-    all.iter()
-        .filter_map(|it| query::booking(view.store, it.id))
-        .collect()
+/// A present or former member.
+struct Member {
+    user: User,
+    /// When they were in the team, if that is known.
+    during: Option<Interval>,
+}
+
+impl Member {
+    /// A manager sees no booking from before or after the membership.
+    fn bookings(&self, view: &ReadView<'_>, month: Month) -> Vec<Booked> {
+        let mut all = month::bookings(view.store, self.user.id, month);
+        all.retain(|it| {
+            self.during
+                .is_some_and(|during| during.overlaps(it.interval))
+        });
+        all
+    }
+}
+
+/// The present members, and the former ones who belong to a month.
+fn members_in(view: &ReadView<'_>, team: TeamId, month: Month) -> Vec<Member> {
+    let present = query::members_of_team(view.store, team)
+        .into_iter()
+        .map(|user| Member {
+            during: user
+                .team
+                .0
+                .and_then(|it| Interval::new(it.joined_at, Instant::MAX).ok()),
+            user,
+        });
+    let former = query::former_members(view.store, team)
+        .into_iter()
+        .filter_map(|former| {
+            let user = query::user(view.store, former.user).filter(|it| it.team() != Some(team))?;
+            let is_charged =
+                !Line::of_share(&balance::charges(view.store, user.id, month), team).is_empty();
+            let was_in_team = user.first_month() <= month
+                && settlement::terms(view.store, user.id, month).team == Some(team);
+            let during = former
+                .ended
+                .and_then(|(it, left_at)| Interval::new(it.joined_at, left_at).ok());
+            (is_charged || was_in_team).then_some(Member { user, during })
+        });
+    present.chain(former).collect()
 }

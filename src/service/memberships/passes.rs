@@ -1,19 +1,34 @@
 //! Passes: staff give, list and remove them.
 
 use mesto_booking::{
-    format::Since,
+    accounts::account::Role,
+    format::{self, Added, Since},
     ids::PassId,
-    memberships::{MembershipCommand, allowance::Allowance, pass::Pass},
+    memberships::{
+        MembershipCommand,
+        allowance::Allowance,
+        pass::{Pass, PassDetails},
+    },
     query,
     spaces::calendar::LocalDate,
+    text::Name,
 };
 
 use super::{balances::today_for, command};
 use crate::{
     Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
     accounts::{directory::member_named, user_list::check_recipient},
+    spaces::local_time::LocalTime,
     write::outcome,
 };
+
+/// A pass to give.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewPass {
+    pub allowance: Allowance,
+    pub expires_on: Option<LocalDate>,
+    pub name: Option<Name>,
+}
 
 impl Service {
     /// The passes of a user, who is named by id or email; oldest first.
@@ -39,7 +54,11 @@ impl Service {
         staff: &Staff,
         write: &Write,
         name: &str,
-        (allowance, expires_on): (Allowance, Option<LocalDate>),
+        NewPass {
+            allowance,
+            expires_on,
+            name: pass_name,
+        }: &NewPass,
     ) -> Result<Indexed<Pass>, Failure> {
         let prepared = self.read(staff, Consistency::Linearizable, |view| {
             let user = member_named(view, name)?;
@@ -51,11 +70,23 @@ impl Service {
                     "that date has passed",
                 ));
             }
+            // A front desk sells where it stands.
+            let given_on = match view.caller.map(|it| it.role) {
+                Some(Role::FrontDesk(space)) => query::space(view.store, space)
+                    .map(|it| LocalTime::of(view.now, &it.details.time_zone).date),
+                _ => None,
+            };
+            let details = PassDetails {
+                name: pass_name.clone(),
+                given_on: given_on.unwrap_or_else(|| today_for(view, user.id)),
+            };
+            let has_details = pass_name.is_some() || format::stores_sales(view.format);
             Ok(command(MembershipCommand::GivePass {
                 since: Since,
                 user: user.id,
-                allowance,
-                expires_on,
+                allowance: *allowance,
+                expires_on: *expires_on,
+                details: Added(has_details.then_some(details)),
             }))
         });
         let command = prepared.await?.value;

@@ -1,13 +1,13 @@
 //! Teams, as administrators manage them, and a user's team and next plan.
 
 use mesto_booking::{
-    format::Since,
+    format::{Added, Since},
     ids::{UserId, ZoneId},
     memberships::{
         MembershipCommand,
         month::in_utc,
         team::{Team, TeamChange},
-        terms::{MembershipChange, NextPlan},
+        terms::{MembershipChange, NextPlan, NextTeam},
     },
     query,
     spaces::layout::Hall,
@@ -42,6 +42,8 @@ pub struct MembershipRequest {
     pub manages_team: Option<bool>,
     /// The plan, or none, and its first month.
     pub next_plan: Option<Option<(Option<String>, Month)>>,
+    /// The team, or none, whether the user manages it, and its first month.
+    pub next_team: Option<Option<(Option<String>, bool, Month)>>,
 }
 
 impl Service {
@@ -176,32 +178,50 @@ impl MembershipRequest {
         view: &ReadView<'_>,
         user: UserId,
     ) -> Result<MembershipChange, Failure> {
-        let team = |name: &String| {
+        let team = |pointer: &str, name: &String| {
             let why = "no team has this id or name; send null for no team";
             let found = team_named(view, name).map(|team| team.id);
-            found.ok_or_else(|| Failure::field("/team", "unknown_value", why))
+            found.ok_or_else(|| Failure::field(pointer, "unknown_value", why))
         };
         let plan = |name: &String| {
             let why = "no membership plan has this id or name; send null for no plan";
             let found = plan_named(view, name).map(|plan| plan.id);
             found.ok_or_else(|| Failure::field("/next_plan/plan", "unknown_value", why))
         };
-        let next_plan = |(name, from): &(Option<String>, Month)| {
+        let start = |pointer: &str, from: Month| {
             let why = "it must be the first of a month that has not begun";
-            let starts_at = first_moment(view, user, *from).filter(|at| *at > view.now);
+            let starts_at = first_moment(view, user, from).filter(|at| *at > view.now);
+            starts_at.ok_or_else(|| Failure::field(pointer, "out_of_range", why))
+        };
+        let next_plan = |(name, from): &(Option<String>, Month)| {
             Ok::<_, Failure>(NextPlan {
                 plan: name.as_ref().map(plan).transpose()?,
                 from: *from,
-                starts_at: starts_at
-                    .ok_or_else(|| Failure::field("/next_plan/from", "out_of_range", why))?,
+                starts_at: start("/next_plan/from", *from)?,
             })
         };
+        let next_team = |(name, is_manager, from): &(Option<String>, bool, Month)| {
+            Ok::<_, Failure>(NextTeam {
+                team: name
+                    .as_ref()
+                    .map(|it| team("/next_team/team", it))
+                    .transpose()?,
+                is_manager: *is_manager,
+                from: *from,
+                starts_at: start("/next_team/from", *from)?,
+            })
+        };
+        let next_team = self
+            .next_team
+            .as_ref()
+            .map(|it| it.as_ref().map(next_team).transpose());
         Ok(MembershipChange {
             team: self
                 .team
                 .as_ref()
-                .map(|it| it.as_ref().map(team).transpose())
+                .map(|it| it.as_ref().map(|it| team("/team", it)).transpose())
                 .transpose()?,
+            next_team: Added(next_team.transpose()?),
             manages_team: self.manages_team,
             next_plan: self
                 .next_plan
@@ -213,7 +233,11 @@ impl MembershipRequest {
 }
 
 /// When a month begins where a user books.
-fn first_moment(view: &ReadView<'_>, user: UserId, month: Month) -> Option<mesto_booking::Instant> {
+pub(super) fn first_moment(
+    view: &ReadView<'_>,
+    user: UserId,
+    month: Month,
+) -> Option<mesto_booking::Instant> {
     let in_utc =
         jiff::Timestamp::from_millisecond(in_utc(month)?.starts().as_ms().try_into().ok()?).ok()?;
     let midnight = jiff::tz::TimeZone::UTC.to_datetime(in_utc);

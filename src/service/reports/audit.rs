@@ -211,6 +211,9 @@ fn list(
                 | Identity::TeamSet {
                     team: Some(team), ..
                 }
+                | Identity::NextTeamSet {
+                    team: Some(team), ..
+                }
                 | Identity::TeamInvitationMade { team, .. }
                 | Identity::TeamInvitationRemoved { team, .. },
             ) => team_grant(view.store, team, Month::LAST).map(|it| it.name),

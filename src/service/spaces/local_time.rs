@@ -21,6 +21,18 @@ pub struct LocalTime {
     is_repeated: bool,
 }
 
+/// The moment at which the clocks of a zone show a time such as `09:30` on a date.
+#[must_use]
+pub fn instant_at(date: LocalDate, time: &str, zone: &TimeZoneName) -> Option<Instant> {
+    let civil: jiff::civil::DateTime = format!("{date}T{time:0>5}").parse().ok()?;
+    let ms = civil
+        .in_tz(zone.as_str())
+        .ok()?
+        .timestamp()
+        .as_millisecond();
+    Some(Instant::from_ms(ms.try_into().ok()?))
+}
+
 impl LocalTime {
     /// The local time of an instant. The hours that a zone has before 1970 show as its first day.
     #[must_use]

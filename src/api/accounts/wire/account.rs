@@ -19,7 +19,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use utoipa::ToSchema;
 
 use super::{
-    admin::NextPlanBody,
+    admin::{NextPlanBody, NextTeamBody},
     credentials::{ApiTokenBody, EmailTokenBody, OpenSessionBody, TotpBody},
     settings::InviteBody,
 };
@@ -169,6 +169,9 @@ pub struct UserBody {
     pub plan: Option<String>,
     /// The change of plan that is entered for a later month; `null` without one.
     pub next_plan: Option<NextPlanBody>,
+    /// A change of team that is entered ahead; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub next_team: Option<NextTeamBody>,
     /// The id of the user's team; `null` without one.
     pub team: Option<String>,
     /// Whether the user manages that team.
@@ -410,6 +413,11 @@ impl UserBody {
             plan: user.plan.0.map(|plan| plan.to_string()),
             next_plan: user.next_plan.0.map(|next| NextPlanBody {
                 plan: next.plan.map(|plan| plan.to_string()),
+                from: format!("{}-01", next.from),
+            }),
+            next_team: user.next_team.0.map(|next| NextTeamBody {
+                team: next.team.map(|team| team.to_string()),
+                manages_team: next.is_manager,
                 from: format!("{}-01", next.from),
             }),
             team: user.team().map(|team| team.to_string()),

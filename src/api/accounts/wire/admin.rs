@@ -38,6 +38,10 @@ pub struct UserChangeRequest {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, example = "Acme")]
     pub team: Option<Option<String>>,
+    /// A change of team on the first of a later month; `null` withdraws it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<NextTeamBody>)]
+    pub next_team: Option<Option<NextTeamBody>>,
     /// Whether the user manages their team. A change of team ends that, unless this says otherwise.
     #[serde(default)]
     pub manages_team: Option<bool>,
@@ -79,18 +83,47 @@ pub struct NextPlanBody {
     pub from: String,
 }
 
+/// A change of team that is entered ahead.
+#[derive(Debug, Clone, Deserialize, Serialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct NextTeamBody {
+    /// The team's id, or in a request its name; `null` leaves the present team.
+    #[serde(deserialize_with = "Option::deserialize")]
+    #[schema(required = true)]
+    pub team: Option<String>,
+    /// Whether the user will manage it.
+    #[serde(default)]
+    pub manages_team: bool,
+    /// The first of a month that has not begun.
+    #[schema(format = Date, example = "2027-03-01")]
+    pub from: String,
+}
+
+fn first_of_month(fields: &mut Fields, pointer: &str, text: &str) -> Option<Month> {
+    let text = text.trim();
+    let month = text
+        .parse()
+        .or_else(|_| text.strip_suffix("-01").unwrap_or(text).parse());
+    if month.is_err() {
+        let why = "it must be the first of a month, such as 2027-03-01; allowances are by month";
+        fields.refuse(pointer, "malformed", why);
+    }
+    month.ok()
+}
+
 impl NextPlanBody {
     fn parse(&self, fields: &mut Fields) -> Option<(Option<String>, Month)> {
-        let from = self.from.trim();
-        let month = from
-            .parse()
-            .or_else(|_| from.strip_suffix("-01").unwrap_or(from).parse());
-        if month.is_err() {
-            let why =
-                "it must be the first of a month, such as 2027-03-01; allowances are by month";
-            fields.refuse("/next_plan/from", "malformed", why);
-        }
-        Some((self.plan.clone(), month.ok()?))
+        Some((
+            self.plan.clone(),
+            first_of_month(fields, "/next_plan/from", &self.from)?,
+        ))
+    }
+}
+
+impl NextTeamBody {
+    fn parse(&self, fields: &mut Fields) -> Option<(Option<String>, bool, Month)> {
+        let from = first_of_month(fields, "/next_team/from", &self.from)?;
+        Some((self.team.clone(), self.manages_team, from))
     }
 }
 
@@ -108,6 +141,7 @@ impl UserChangeRequest {
         self.role.is_none()
             && self.status.is_none()
             && self.next_plan.is_none()
+            && self.next_team.is_none()
             && self.manages_team.is_none()
             && self.email.is_none()
             && self.revoke_access != Some(true)
@@ -135,6 +169,10 @@ impl UserChangeRequest {
         let membership = MembershipRequest {
             team: self.team.clone(),
             manages_team: self.manages_team,
+            next_team: self
+                .next_team
+                .as_ref()
+                .map(|it| it.as_ref()?.parse(&mut fields)),
             next_plan: self
                 .next_plan
                 .as_ref()

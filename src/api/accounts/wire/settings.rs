@@ -41,6 +41,8 @@ pub struct SettingsBody {
     pub guest_retention_days: u16,
     /// How many days after its end a booking is separated from its user; `null` for never.
     pub anonymize_after_days: Option<u16>,
+    /// For how many days after a month's end a line to invoice keeps the name and address of an erased payer. 60 in new clusters, 0 in upgraded ones.
+    pub invoice_names_days: u16,
     /// Counts changes, from 0; also the `ETag`.
     pub version: u32,
 }
@@ -76,6 +78,10 @@ pub struct SettingsPatch {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<u16>, minimum = 32, maximum = 3650)]
     pub anonymize_after_days: Option<Option<u16>>,
+    /// For how many days after a month's end a line to invoice keeps the name and address of an erased payer; 0 erases them at once.
+    #[serde(default)]
+    #[schema(minimum = 0, maximum = 3650)]
+    pub invoice_names_days: Option<u16>,
 }
 
 /// The policy for self-registration. An invitation admits its holder under every policy.
@@ -180,6 +186,7 @@ impl SettingsBody {
             default_plan: settings.default_plan.0.map(|plan| plan.to_string()),
             guest_retention_days: settings.guest_retention_days(),
             anonymize_after_days: settings.anonymize_after_days.0,
+            invoice_names_days: settings.invoice_names_days.0.unwrap_or(0),
             version: settings.version,
         }
     }
@@ -202,6 +209,7 @@ impl SettingsPatch {
             retention: RetentionChange {
                 guest_retention_days: self.guest_retention_days,
                 anonymize_after_days: self.anonymize_after_days,
+                invoice_names_days: mesto_booking::format::Added(self.invoice_names_days),
             },
             expected_version,
         });

@@ -10,7 +10,7 @@ use mesto_booking::{
 use mesto_service::{
     Failure,
     bookings::{
-        booking::{DetailsEdit, Move, NewBooking},
+        booking::{DetailsEdit, Move, NewBooking, StaffException},
         shown::ShownBooking,
     },
     meetings::questions::{GivenAnswers, to_json},
@@ -65,6 +65,12 @@ pub struct BookingRequest {
     #[serde(default)]
     #[schema(max_items = 50)]
     pub attendees: Vec<AttendeeRequest>,
+    /// For staff: what no allowance pays for becomes overage, also where the allowance permits none.
+    #[serde(default)]
+    pub allow_overage: bool,
+    /// For staff: records a visit that has begun or is over. It is charged as with `allow_overage`, and no limit on booking applies.
+    #[serde(default)]
+    pub record_visit: bool,
 }
 
 /// A change of a booking. Omitted fields keep their values; a new start without an end keeps the length.
@@ -171,6 +177,11 @@ pub struct BookingBody {
     /// `out_of_service`, `closed` or `partly_closed`, if staff have changed its desk or the opening hours so that it cannot be used; else left out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unavailable: Option<String>,
+    /// Whether staff have waived it. Time that is added afterwards is charged.
+    pub waived: bool,
+    /// Their reason, for its user and for staff; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub waiver_reason: Option<String>,
     /// The answers to the desk's questions, by key.
     #[schema(value_type = Object)]
     pub answers: GivenAnswers,
@@ -217,6 +228,14 @@ impl BookingRequest {
             attendees: Added(attendees),
             ..parse_info(self.title.as_deref(), self.guest.as_ref())?
         })
+    }
+
+    #[must_use]
+    pub fn exception(&self) -> Option<StaffException> {
+        let overage = self.allow_overage.then_some(StaffException::Overage);
+        self.record_visit
+            .then_some(StaffException::Visit)
+            .or(overage)
     }
 
     pub fn parse(&self) -> Result<NewBooking, Failure> {
@@ -323,6 +342,12 @@ impl BookingBody {
             checked_in_at: booking.checked_in_at.map(|at| show_instant(at, zone)),
             no_show: booking.released_at.is_some(),
             released_at: booking.released_at.map(|at| show_instant(at, zone)),
+            waived: booking.is_waived(),
+            waiver_reason: shown
+                .details
+                .waiver_reason
+                .as_ref()
+                .map(ToString::to_string),
             unavailable: booking.unavailable.0.map(|it| it.name().to_owned()),
             approval: booking
                 .approval

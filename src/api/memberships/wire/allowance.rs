@@ -1,5 +1,6 @@
 //! Allowances and their balances, as plans, teams and passes share them.
 
+use mesto_booking::statements::line::Overage;
 use mesto_booking::{
     memberships::{
         allowance::{Allowance, Kinds, MAX_AMOUNT, Unit},
@@ -8,7 +9,6 @@ use mesto_booking::{
     },
     spaces::desk_kind::DeskKind,
 };
-use mesto_service::memberships::statement::Overage;
 use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;
@@ -104,12 +104,17 @@ pub struct OverageBody {
 pub(crate) fn quantity(unit: Unit, quantity: impl Into<u64>) -> Number {
     let scale = u64::from(unit.scale());
     let hundredths = (quantity.into() * 100 + scale / 2) / scale;
-    let fraction = u32::try_from(hundredths).ok().filter(|it| it % 100 != 0);
+    decimal(hundredths.cast_signed())
+}
+
+/// A whole number if it can be one.
+pub(crate) fn decimal(hundredths: i64) -> Number {
+    let fraction = i32::try_from(hundredths).ok().filter(|it| it % 100 != 0);
     let fraction = fraction.and_then(|it| Number::from_f64(f64::from(it) / 100.0));
     fraction.unwrap_or_else(|| (hundredths / 100).into())
 }
 
-pub(super) fn kind_names(kinds: Kinds) -> Vec<String> {
+pub(crate) fn kind_names(kinds: Kinds) -> Vec<String> {
     kinds.listed().map(|it| it.name().to_owned()).collect()
 }
 

@@ -5,4 +5,3 @@ pub mod assignment;
 pub mod pass;
 pub mod plan;
 pub mod team;
-pub mod usage;

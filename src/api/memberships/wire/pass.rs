@@ -1,10 +1,7 @@
 //! Request and response bodies of passes.
 
-use mesto_booking::{
-    memberships::{allowance::Allowance, pass::Pass},
-    spaces::calendar::LocalDate,
-};
-use mesto_service::Failure;
+use mesto_booking::memberships::{allowance::Allowance, pass::Pass};
+use mesto_service::{Failure, memberships::passes};
 use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;
@@ -33,6 +30,10 @@ pub struct NewPass {
     #[serde(default)]
     #[schema(format = Date)]
     pub expires_on: Option<String>,
+    /// What the statement calls it.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 100, example = "Week ticket")]
+    pub name: Option<String>,
 }
 
 /// A pass. Hours have up to two decimals.
@@ -43,6 +44,8 @@ pub struct PassBody {
     pub id: String,
     /// The id of its user.
     pub user: String,
+    /// What the statement calls it.
+    pub name: Option<String>,
     /// The unit of the numbers.
     pub unit: UnitBody,
     /// `null` is unlimited.
@@ -64,13 +67,14 @@ pub struct PassBody {
 }
 
 impl NewPass {
-    pub fn parse(self) -> Result<(Allowance, Option<LocalDate>), Failure> {
+    pub fn parse(self) -> Result<passes::NewPass, Failure> {
         let Self {
             unit,
             amount,
             kinds,
             overage,
             expires_on,
+            name,
         } = self;
         let mut fields = Fields::new();
         let allowance = AllowanceTermsBody {
@@ -81,7 +85,12 @@ impl NewPass {
         }
         .parse(&mut fields, "");
         let expires_on = expires_on.and_then(|it| fields.parse("/expires_on", it.trim()));
-        fields.finish(Some((allowance, expires_on)))
+        let name = name.and_then(|it| fields.text("/name", &it));
+        fields.finish(Some(passes::NewPass {
+            allowance,
+            expires_on,
+            name,
+        }))
     }
 }
 
@@ -97,6 +106,7 @@ impl PassBody {
         Self {
             id: pass.id.to_string(),
             user: pass.user.to_string(),
+            name: pass.name.0.as_ref().map(ToString::to_string),
             unit: unit.into(),
             amount,
             kinds: kind_names(kinds),

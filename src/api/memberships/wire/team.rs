@@ -1,5 +1,7 @@
 //! Request and response bodies of teams, and of the invitations to them.
 
+use crate::statements::wire::usage::{DaysByKindBody, MinutesByKindBody};
+use mesto_booking::{memberships::allowance::Unit, statements::line::Overage};
 use mesto_booking::{
     memberships::team::{MAX_TEAM_ZONES, Team, TeamChange, TeamInvitation},
     text::Name,
@@ -8,7 +10,6 @@ use mesto_service::{
     Failure,
     memberships::{
         my_team::{MyTeam, TeamMember},
-        statement::Overage,
         teams::TeamRequest,
     },
 };
@@ -16,9 +17,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::Number;
 use utoipa::ToSchema;
 
-use super::{
-    allowance::{AllowanceTermsBody, BalanceBody, OverageBody, UnitBody, kind_names, quantity},
-    usage::{DaysByKindBody, MinutesByKindBody},
+use super::allowance::{
+    AllowanceTermsBody, BalanceBody, OverageBody, UnitBody, decimal, kind_names,
 };
 use crate::{
     spaces::wire::given,
@@ -107,9 +107,11 @@ pub struct TeamMemberBody {
     pub email: Option<String>,
     /// The display name.
     pub name: Option<String>,
+    /// Whether the member has left. They are listed for the months in which they were in the team, or that it pays for.
+    pub has_left: bool,
     /// Whether the member manages the team.
     pub manages_team: bool,
-    /// The member's own bookings since joining, upcoming ones included.
+    /// The member's own bookings while in the team, upcoming ones included.
     pub minutes: MinutesByKindBody,
     /// The dates of those bookings.
     pub days: DaysByKindBody,
@@ -232,20 +234,22 @@ impl TeamMemberBody {
     fn show(
         TeamMember {
             user,
+            has_left,
             used,
             charged,
         }: &TeamMember,
     ) -> Self {
         let shares = charged.iter().map(|line| ShareBody {
-            unit: line.key.unit.into(),
-            kinds: kind_names(line.key.kinds),
-            used: quantity(line.key.unit, line.used),
+            unit: line.unit.unwrap_or(Unit::Hours).into(),
+            kinds: kind_names(line.kinds),
+            used: decimal(line.hundredths(line.used)),
         });
         Self {
             user: user.id.to_string(),
             email: user.email.as_ref().map(ToString::to_string),
             name: user.display_name.as_ref().map(ToString::to_string),
-            manages_team: user.team.0.is_some_and(|it| it.is_manager),
+            has_left: *has_left,
+            manages_team: !has_left && user.team.0.is_some_and(|it| it.is_manager),
             minutes: MinutesByKindBody::show(|kind| used.booked_minutes(kind, false)),
             days: DaysByKindBody::show(used),
             charged: shares.collect(),

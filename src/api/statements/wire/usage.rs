@@ -1,29 +1,31 @@
 //! Usage by member and month, as JSON and as CSV.
 
-use mesto_booking::spaces::desk_kind::DeskKind;
+use mesto_booking::{
+    spaces::desk_kind::DeskKind,
+    statements::{line::Overage, used::Used},
+};
 use mesto_service::{
     Indexed,
     exports::csv::Csv,
-    memberships::{
-        statement::Overage,
-        usage::{MemberUsage, TeamUsage, Usage, Used},
-    },
+    statements::usage::{MemberUsage, TeamUsage, Usage},
 };
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::allowance::OverageBody;
-use crate::{reports::wire::csv::Dialect, response::Download};
+use super::statement::StatementBody;
+use crate::{
+    memberships::wire::allowance::OverageBody, reports::wire::csv::Dialect, response::Download,
+};
 
 /// The usage of all members in a month.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MonthlyUsageBody {
-    /// The local month.
-    #[schema(example = "2026-03")]
-    pub month: String,
-    /// Everyone with a booking in the month, in order of email address.
+    /// The month's statement, for all spaces.
+    #[serde(flatten)]
+    pub statement: StatementBody,
+    /// Everyone with a booking or a charge in the month, in order of email address.
     pub members: Vec<MemberUsageBody>,
-    /// With `by=team`: the sums of the members by team, in order of name.
+    /// With `by=team`: every team with the sums of its members, in order of name.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub teams: Option<Vec<TeamUsageBody>>,
 }
@@ -33,7 +35,7 @@ pub struct MonthlyUsageBody {
 pub struct MemberUsageBody {
     /// The user's id.
     pub user: String,
-    /// The email address; `null` once the account is erased.
+    /// The email address; `null` once the account is erased, and `invoice_names_days` have passed.
     pub email: Option<String>,
     /// The display name.
     pub name: Option<String>,
@@ -87,7 +89,7 @@ pub struct DaysByKindBody {
 }
 
 impl DaysByKindBody {
-    pub(super) fn show(used: &Used) -> Self {
+    pub(crate) fn show(used: &Used) -> Self {
         let [desk, room, parking] = DeskKind::ALL.map(|kind| used.days(kind));
         Self {
             desk,
@@ -121,7 +123,7 @@ pub struct MinutesByKindBody {
 }
 
 impl MinutesByKindBody {
-    pub(super) fn show(minutes: impl Fn(DeskKind) -> u64) -> Self {
+    pub(crate) fn show(minutes: impl Fn(DeskKind) -> u64) -> Self {
         Self {
             desk: minutes(DeskKind::Desk),
             room: minutes(DeskKind::Room),
@@ -140,7 +142,7 @@ impl MonthlyUsageBody {
             name: given(member.name()),
             plan: member.plan.as_ref().map(ToString::to_string),
             team: member.team.as_ref().map(|(_, name)| name.to_string()),
-            figures: UsageFiguresBody::show(&member.used, Overage::of(&member.lines)),
+            figures: UsageFiguresBody::show(&member.used, member.overage()),
         };
         let team = |sum: &TeamUsage| TeamUsageBody {
             id: sum.team.as_ref().map(|(id, _)| id.to_string()),
@@ -149,7 +151,7 @@ impl MonthlyUsageBody {
             figures: UsageFiguresBody::show(&sum.used, Overage::of(&sum.lines)),
         };
         Self {
-            month: usage.month.to_string(),
+            statement: StatementBody::show(&usage.statement),
             members: usage.members.iter().map(member).collect(),
             teams: by_team.then(|| usage.teams.iter().map(team).collect()),
         }
@@ -159,7 +161,7 @@ impl MonthlyUsageBody {
 /// The usage as a CSV file, with one row for each member.
 #[must_use]
 pub fn download(usage: &Indexed<Usage>, dialect: Dialect) -> Download {
-    let month = usage.value.month.to_string();
+    let month = usage.value.statement.month.to_string();
     let mut csv = Csv::new(dialect);
     for column in ["month", "user", "email", "name", "plan"] {
         csv.text(column);
@@ -172,7 +174,7 @@ pub fn download(usage: &Indexed<Usage>, dialect: Dialect) -> Download {
     csv.text("upcoming_minutes");
     csv.end();
     for member in &usage.value.members {
-        csv.name(&month);
+        csv.text(&month);
         csv.text(&member.id.to_string());
         csv.name(member.email());
         csv.name(member.name());

@@ -39,7 +39,7 @@ impl Parameters for UsageQuery {
 
     fn take(query: &mut RawQuery) -> Result<Self, Problem> {
         Ok(Self {
-            month: super::month(query)?,
+            month: crate::memberships::month(query)?,
             space: query.one("space"),
             csv: csv_asked_for(query)?,
             by_team: match query.one("by").as_deref() {
@@ -53,8 +53,8 @@ impl Parameters for UsageQuery {
 
 /// Usage by member
 ///
-/// The minutes that each member has used in a local month, by kind, with guests apart. Cancelled bookings and no-shows do not count.
-/// The JSON also has each member's team, days and overage. With `format=csv` or `Accept: text/csv` the response is CSV.
+/// The minutes that each member has used in a local month, by kind, with guests apart. Cancelled and waived bookings and no-shows do not count.
+/// The JSON also has each member's team, days and overage, and the lines of the statement. With `format=csv` or `Accept: text/csv` the response is CSV.
 #[utoipa::path(get, path = "/api/v1/admin/usage", tag = "admin", operation_id = "show_usage",
     params(
         ("month" = Option<String>, Query, description = "`YYYY-MM`; the current month if left out", pattern = "^(19[7-9][0-9]|[2-9][0-9]{3})-(0[1-9]|1[0-2])$"),

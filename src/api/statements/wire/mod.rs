@@ -1,0 +1,4 @@
+//! Request and response bodies of statements.
+
+pub mod statement;
+pub mod usage;

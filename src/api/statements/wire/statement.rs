@@ -1,0 +1,120 @@
+//! The statement of a month, and the reason for a waiver.
+
+use mesto_booking::text::Notice;
+use mesto_service::{
+    Failure,
+    statements::{read::Statement, row::Row},
+};
+use serde::{Deserialize, Serialize};
+use serde_json::Number;
+use utoipa::ToSchema;
+
+use crate::{
+    memberships::wire::allowance::{decimal, kind_names},
+    wire::{Fields, show_utc},
+};
+
+/// What is to be invoiced for a month.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct StatementBody {
+    /// The local month.
+    #[schema(example = "2026-03")]
+    pub month: String,
+    /// When it was closed; `null` while it is open.
+    #[schema(format = DateTime)]
+    pub closed_at: Option<String>,
+    /// Teams, members and outside customers, each oldest first.
+    pub lines: Vec<StatementLineBody>,
+}
+
+/// One thing to invoice, as in the statement's file. Hours have up to two decimals.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct StatementLineBody {
+    /// The id of the team, the member or the outside customer.
+    pub payer: String,
+    /// The name of the team in that month.
+    pub team: Option<String>,
+    /// The payer's address.
+    pub email: Option<String>,
+    /// The payer's name.
+    pub name: Option<String>,
+    /// The name of the plan in that month.
+    pub plan: Option<String>,
+    /// `team`, `team_allowance`, `plan`, `plan_allowance`, `pass_used`, `pass_given`, `assigned_desk`, `unlimited`, `guests`,
+    /// `outside_guest` or `correction`.
+    pub item: String,
+    /// Its kinds of desks; all if empty.
+    pub kinds: Vec<String>,
+    /// `hours`, `days` or `months`.
+    pub unit: String,
+    /// The amount of an allowance, or of a pass that was given; `null` without a limit.
+    #[schema(value_type = Option<f64>)]
+    pub included: Option<Number>,
+    /// Without the overage. In a correction it is a difference, and may be negative.
+    #[schema(value_type = Option<f64>)]
+    pub used: Option<Number>,
+    /// Likewise; `null` for an item that cannot have any.
+    #[schema(value_type = Option<f64>)]
+    pub overage: Option<Number>,
+    /// The date on which a pass was given, or on which a plan, a team or an assignment began, if that was in the month.
+    #[schema(format = Date)]
+    pub from: Option<String>,
+    /// The last date of a pass, or of a plan, a team or an assignment that ended in the month.
+    #[schema(format = Date)]
+    pub until: Option<String>,
+    /// The name of a pass or the label of a desk. In a correction it begins with the item that is corrected.
+    pub note: Option<String>,
+    /// The closed month that a correction is for.
+    #[schema(example = "2026-02")]
+    pub corrects: Option<String>,
+}
+
+/// A waiver.
+#[derive(Debug, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct WaiveRequest {
+    /// Why the booking is not charged. Its user and staff can read it.
+    #[schema(min_length = 1, example = "The projector was broken")]
+    pub reason: String,
+}
+
+impl WaiveRequest {
+    pub fn parse(&self) -> Result<Notice, Failure> {
+        let mut fields = Fields::new();
+        let reason = fields.text("/reason", &self.reason);
+        fields.finish(reason)
+    }
+}
+
+impl StatementBody {
+    #[must_use]
+    pub fn show(statement: &Statement) -> Self {
+        Self {
+            month: statement.month.to_string(),
+            closed_at: statement.closed_at.map(show_utc),
+            lines: Row::all(statement).map(StatementLineBody::show).collect(),
+        }
+    }
+}
+
+impl StatementLineBody {
+    fn show(row: Row<'_>) -> Self {
+        Self {
+            payer: row.payer.to_string(),
+            team: row.team.map(str::to_owned),
+            email: row.email.map(str::to_owned),
+            name: row.name.map(str::to_owned),
+            plan: row.plan.map(str::to_owned),
+            item: row.item.to_owned(),
+            kinds: kind_names(row.line.kinds),
+            unit: row.unit.to_owned(),
+            included: row.included.map(decimal),
+            used: row.used.map(decimal),
+            overage: row.overage.map(decimal),
+            from: row.line.from.map(|it| it.to_string()),
+            until: row.line.until.map(|it| it.to_string()),
+            note: row.note,
+            corrects: row.line.corrects.map(|it| it.to_string()),
+        }
+    }
+}

@@ -1,0 +1,148 @@
+//! Closing months, and the steps that it and the upgrade to format 9 take.
+
+use std::time::Duration;
+
+use mesto_booking::{
+    Actor, Command, Refusal,
+    format::{self, Since, since},
+    query,
+    statements::{
+        StatementCommand,
+        closed::{ClosedMonths, first_to_close, next_payer, payer_month},
+        sales::{self, USERS_PER_STEP},
+    },
+    statistics::Month,
+};
+
+use super::read::{Statement, unrecorded_passes};
+use crate::{
+    Admin, Consistency, Failure, Indexed, ReadView, Service, Write, memberships::local_dates,
+};
+
+/// How many payers are read to learn whether a month has anything to invoice. With more, it is taken to have.
+const PAYERS_LOOKED_AT: usize = 200;
+
+impl Service {
+    /// Closes a month and the earlier ones, and returns its statement.
+    ///
+    /// # Errors
+    /// Fails if the month still runs in some space. If it fails later, the leader goes on, and a repeat waits for that.
+    #[crate::boxed]
+    pub async fn close_month(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        month: Month,
+    ) -> Result<Indexed<Statement>, Failure> {
+        let first = self
+            .read_as_admin(admin, |view| Statement::empty(view, month))
+            .await?;
+        if !first.value.has_ended {
+            return Err(Failure::refused(Refusal::MonthNotEnded, first.index));
+        }
+        if first.value.closed_at.is_none() {
+            let begun = self
+                .propose(
+                    admin.actor(),
+                    write,
+                    StatementCommand::Close { month }.into(),
+                )
+                .await?;
+            // The rest of the request's time is for reading the statement.
+            let time = Duration::from_millis(self.limits.request_ms / 3 * 2);
+            let finished =
+                tokio::time::timeout(time, self.finish_closing(write, month, begun.index)).await;
+            finished
+                .unwrap_or(Err(Failure::Busy))
+                .map_err(Failure::after)?;
+        }
+        self.statement(admin, Consistency::LOCAL, Some(month)).await
+    }
+
+    async fn finish_closing(
+        &self,
+        write: &Write,
+        month: Month,
+        mut index: u64,
+    ) -> Result<(), Failure> {
+        loop {
+            self.replica
+                .wait_applied(index, self.read_deadline())
+                .await?;
+            let is_open = |view: &ReadView<'_>| !ClosedMonths::get(view.store).has(month);
+            let Some(step) = self
+                .read_local(|view| is_open(view).then(|| next_step(view)).flatten())?
+                .value
+            else {
+                return Ok(());
+            };
+            index = self
+                .propose(Actor::System, &Write::unkeyed(&write.context), step)
+                .await?
+                .index;
+        }
+    }
+
+    /// Takes some steps of indexing the bookings and sales from before format 9, and of closing.
+    #[crate::boxed]
+    pub async fn continue_statements(&self) {
+        self.take_steps("statements", next_step).await;
+    }
+
+    /// The last month that has ended, if it or an earlier one waits to be closed.
+    #[crate::boxed]
+    pub async fn month_to_close(&self, admin: &Admin) -> Result<Option<Month>, Failure> {
+        let read = self.read_as_admin_at(admin, Consistency::LOCAL, |view| {
+            let last = earliest_running(view)
+                .previous()
+                .filter(|_| format::stores_sales(view.format))?;
+            let first = first_to_close(view.store).filter(|it| *it <= last)?;
+            let payers = std::iter::successors(next_payer(view.store, last, None), |it| {
+                next_payer(view.store, last, Some(*it))
+            });
+            let has_lines = |payer| {
+                payer_month(view.judged(), payer, last).is_some_and(|it| !it.lines.is_empty())
+            };
+            let mut payers = payers.enumerate();
+            (first < last || payers.any(|(at, it)| at == PAYERS_LOOKED_AT || has_lines(it)))
+                .then_some(last)
+        });
+        Ok(read.await?.value)
+    }
+
+    /// Whether the cluster's format has closed months, waivers and terms from the next month.
+    #[must_use]
+    pub fn has_statements(&self) -> bool {
+        self.replica.format() >= since::STATEMENTS
+    }
+}
+
+/// The earliest month that still runs in some space.
+fn earliest_running(view: &ReadView<'_>) -> Month {
+    local_dates(view)
+        .min()
+        .map_or_else(|| Month::in_utc_at(view.now), Month::of)
+}
+
+pub(super) fn has_ended(view: &ReadView<'_>, month: Month) -> bool {
+    month < earliest_running(view)
+}
+
+fn next_step(view: &ReadView<'_>) -> Option<Command> {
+    let (store, totals) = (view.store, query::head(view.store).totals);
+    let is_closing = ClosedMonths::get(store).closing.is_some();
+    // A new cluster has nothing to index, and says so with its first account.
+    if !format::stores_sales(view.format) || !is_closing && totals.users + totals.bookings == 0 {
+        return None;
+    }
+    if !query::is_history_indexed(store) {
+        return Some(Command::IndexHistory { since: Since });
+    }
+    let Some(after) = sales::next_step(store) else {
+        return is_closing.then(|| StatementCommand::ContinueClosing.into());
+    };
+    let users = query::users(store, Some(after), USERS_PER_STEP).items;
+    let passes = users.iter().flat_map(|user| unrecorded_passes(view, user));
+    let passes = passes.map(|it| (it.pass.id, it.date)).collect();
+    Some(StatementCommand::RecordSales { after, passes }.into())
+}

@@ -1,0 +1,77 @@
+//! One member's month: their own statement, and its bookings for an administrator.
+
+use mesto_booking::{
+    accounts::account::User,
+    memberships::{balance::charged_days, charges::Day, month},
+    query,
+    statements::line::Payer,
+    statistics::Month,
+};
+
+use super::read::{Statement, entry};
+use crate::{
+    Admin, Caller, Consistency, Failure, Indexed, Service, accounts::user_list::user_named,
+    bookings::shown::ShownBooking, memberships::balances::today_for,
+};
+
+/// One member's month, down to the bookings.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MemberBookings {
+    pub user: User,
+    /// With this member's entry alone, if there is one.
+    pub statement: Statement,
+    /// By start, with the no-shows that are charged. These and the charges are the present ones, also in a closed month.
+    pub bookings: Vec<ShownBooking>,
+    pub days: Vec<Day>,
+}
+
+impl Service {
+    /// The caller's part of a month's statement, and that of the team that they manage.
+    #[crate::boxed]
+    pub async fn own_statement(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+        month: Month,
+    ) -> Result<Indexed<Statement>, Failure> {
+        self.read_own(caller, consistency, |view| {
+            let team = query::managed_team(view.store, caller.actor()).map(Payer::Team);
+            let payers = team.into_iter().chain([Payer::Member(caller.user)]);
+            Statement {
+                entries: payers.filter_map(|it| entry(view, it, month)).collect(),
+                ..Statement::empty(view, month)
+            }
+        })
+        .await
+    }
+
+    /// The month of one member, who is named by id or email.
+    #[crate::boxed]
+    pub async fn member_statement(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        name: &str,
+        month: Option<Month>,
+    ) -> Result<Indexed<MemberBookings>, Failure> {
+        let indexed = self.read_as_admin_at(admin, consistency, |view| {
+            let user = user_named(view, name)?;
+            let month = month.unwrap_or_else(|| Month::of(today_for(view, user.id)));
+            let mut booked = month::bookings(view.store, user.id, month);
+            booked.sort_by_key(|it| (it.interval, it.id));
+            let bookings = booked
+                .iter()
+                .filter_map(|it| query::booking(view.store, it.id));
+            Some(MemberBookings {
+                days: charged_days(view.store, user.id, month),
+                bookings: bookings.map(|it| view.show(&it, admin.actor())).collect(),
+                statement: Statement {
+                    entries: Vec::from_iter(entry(view, Payer::Member(user.id), month)),
+                    ..Statement::empty(view, month)
+                },
+                user,
+            })
+        });
+        indexed.await?.found_or(Failure::NotFound("user"))
+    }
+}

@@ -1,0 +1,8 @@
+//! Use cases of statements: reading and closing a month, usage by member, and waivers.
+
+mod closing;
+pub mod member;
+pub mod read;
+pub mod row;
+pub mod usage;
+mod waivers;

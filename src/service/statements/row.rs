@@ -1,0 +1,72 @@
+//! A line to invoice with its payer, as both the file and the API have it.
+
+use mesto_booking::{
+    memberships::allowance::Unit,
+    statements::line::{Item, Line, Payer},
+    text::{DisplayName, Email, Name},
+};
+
+use super::read::{Entry, Statement};
+
+/// Quantities are in hundredths of the unit.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Row<'a> {
+    pub line: &'a Line,
+    pub payer: Payer,
+    pub team: Option<&'a str>,
+    pub email: Option<&'a str>,
+    pub name: Option<&'a str>,
+    pub plan: Option<&'a str>,
+    pub item: &'static str,
+    pub unit: &'static str,
+    pub included: Option<i64>,
+    pub used: Option<i64>,
+    pub overage: Option<i64>,
+    pub note: Option<String>,
+}
+
+impl<'a> Row<'a> {
+    pub fn all(statement: &'a Statement) -> impl Iterator<Item = Self> {
+        statement.lines().map(|(entry, line)| Self::of(entry, line))
+    }
+
+    fn of(Entry { figures, contact }: &'a Entry, line: &'a Line) -> Self {
+        let (is_correction, item) = (line.corrects.is_some(), line.item.name());
+        let has_overage = matches!(
+            line.item,
+            Item::TeamAllowance | Item::PlanAllowance | Item::PassUsed(_)
+        );
+        let used = match line.item {
+            Item::PassGiven(_) => is_correction.then_some(0),
+            _ => Some(line.used),
+        };
+        let (plan, note) = match (line.item, &line.note) {
+            (Item::Plan, name) => (name.as_deref(), None),
+            (_, note) => (figures.plan.as_ref().map(Name::as_str), note.clone()),
+        };
+        let corrected = || {
+            let is_taken_back = matches!(line.item, Item::PassGiven(_)) && line.used < 0;
+            let what = if is_taken_back {
+                format!("{item} taken back")
+            } else {
+                item.to_owned()
+            };
+            note.iter()
+                .fold(what, |what, note| format!("{what}: {note}"))
+        };
+        Self {
+            line,
+            payer: figures.payer,
+            team: figures.team.as_ref().map(|(_, it)| it.as_str()),
+            email: contact.email.as_ref().map(Email::as_str),
+            name: contact.name.as_ref().map(DisplayName::as_str),
+            plan,
+            item: if is_correction { "correction" } else { item },
+            unit: line.unit.map_or("months", Unit::name),
+            included: line.included.map(|it| line.hundredths(it)),
+            used: used.map(|it| line.hundredths(it)),
+            overage: (has_overage || is_correction).then(|| line.hundredths(line.overage)),
+            note: is_correction.then(corrected).or(note),
+        }
+    }
+}

@@ -1,0 +1,275 @@
+//! Usage by member and month: the figures of the [statement](super::read), by the people who booked.
+//!
+//! The statement covers all spaces, so the time in one space is read from its desks. Each day is read in a view of its own.
+
+use std::collections::{BTreeMap, HashSet};
+
+use mesto_booking::{
+    Interval,
+    bookings::booking::Booking,
+    ids::{TeamId, UserId},
+    instant::DAY_MS,
+    memberships::{
+        charged_time::parts,
+        month::{Booked, in_utc},
+    },
+    query,
+    spaces::layout::Space,
+    statements::{
+        closed::used_anonymously,
+        line::{Contact, Item, Line, Overage, Payer},
+        sales,
+        used::Used,
+    },
+    statistics::Month,
+    text::Name,
+};
+
+use super::read::Statement;
+use crate::{
+    Admin, Consistency, Failure, Indexed, ReadView, Service,
+    collation::sort_by_name,
+    memberships::{all_spaces, balances::current_month},
+};
+
+/// The usage of all members in a local month.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Usage {
+    pub statement: Statement,
+    /// Everyone who has a booking or a charge in the month, in order of email address.
+    pub members: Vec<MemberUsage>,
+    /// The sums of the members by team, in order of name. The members without a team are one of them.
+    pub teams: Vec<TeamUsage>,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct TeamUsage {
+    pub team: Option<(TeamId, Name)>,
+    /// How many of its members have a booking.
+    pub members: usize,
+    pub used: Used,
+    /// The team's own lines, and those of its members.
+    pub lines: Vec<Line>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MemberUsage {
+    /// [`UserId::NOBODY`] for the bookings without a member.
+    pub id: UserId,
+    pub contact: Contact,
+    /// The plan that the member has now.
+    pub plan: Option<Name>,
+    /// The team of that month.
+    pub team: Option<(TeamId, Name)>,
+    pub used: Used,
+    /// The charges in all spaces.
+    pub lines: Vec<Line>,
+}
+
+impl Service {
+    /// Usage in a month, by default the current one; in all spaces, or in the one with this id or slug.
+    ///
+    /// # Errors
+    /// Fails if there is no such space.
+    #[crate::boxed]
+    pub async fn usage(
+        &self,
+        admin: &Admin,
+        consistency: Consistency,
+        month: Option<Month>,
+        space: Option<&str>,
+    ) -> Result<Indexed<Usage>, Failure> {
+        let first = self.read_as_admin_at(admin, consistency, |view| {
+            let named = space
+                .map(|name| {
+                    query::space_by_id_or_slug(view.store, name).ok_or(Failure::NotFound("space"))
+                })
+                .transpose()?;
+            let month = month.unwrap_or_else(|| current_month(view, named.clone()));
+            let to_read = named
+                .map(|it| vec![it])
+                .or_else(|| (!sales::is_complete(view.store)).then(|| all_spaces(view)));
+            Ok((month, to_read, used_anonymously(view.store, month)))
+        });
+        let Indexed {
+            value: (month, to_read, mut of_nobody),
+            index,
+        } = first.await?.transpose()?;
+        let statement = self
+            .statement(admin, Consistency::LOCAL, Some(month))
+            .await?
+            .value;
+        let mut at_desks = None;
+        if let Some(spaces) = to_read {
+            let used = at_desks.insert(self.used_at_desks(&spaces, month).await?);
+            of_nobody = used.remove(&UserId::NOBODY).unwrap_or_default();
+        } else {
+            statement
+                .all_customers()
+                .for_each(|it| of_nobody.absorb(&it.figures.used));
+        }
+        let mut members = Vec::new();
+        for entry in &statement.entries {
+            let (Payer::Member(id), figures) = (entry.figures.payer, entry.figures.clone()) else {
+                continue;
+            };
+            let used = at_desks
+                .as_mut()
+                .map_or(figures.used, |it| it.remove(&id).unwrap_or_default());
+            let has_charges = space.is_none() && figures.lines.iter().any(is_charge);
+            if has_charges || !used.is_empty() {
+                let (contact, team, lines) = (entry.contact.clone(), figures.team, figures.lines);
+                members.push(MemberUsage {
+                    id,
+                    contact,
+                    plan: None,
+                    team,
+                    used,
+                    lines,
+                });
+            }
+        }
+        // An import into a closed month may be of somebody who is not on its statement.
+        let rest = at_desks
+            .into_iter()
+            .flatten()
+            .chain([(UserId::NOBODY, of_nobody)]);
+        for (id, used) in rest.filter(|(_, it)| !it.is_empty()) {
+            let user = self.read_local(|view| query::user(view.store, id))?.value;
+            let contact = user.as_ref().map(Contact::from).unwrap_or_default();
+            members.push(MemberUsage {
+                id,
+                contact,
+                plan: None,
+                team: None,
+                used,
+                lines: Vec::new(),
+            });
+        }
+        for some in members.chunks_mut(query::MAX_PAGE_ITEMS) {
+            self.read_local(|view| {
+                for member in some {
+                    member.plan = query::plan_of_user(view.store, member.id).map(|it| it.name);
+                }
+            })?;
+        }
+        sort_by_name(&mut members, MemberUsage::email);
+        let teams = by_team(&statement, &members);
+        Ok(Indexed {
+            value: Usage {
+                statement,
+                members,
+                teams,
+            },
+            index,
+        })
+    }
+
+    async fn used_at_desks(
+        &self,
+        spaces: &[Space],
+        month: Month,
+    ) -> Result<BTreeMap<UserId, Used>, Failure> {
+        let mut booked = BTreeMap::<_, Vec<_>>::new();
+        let visit = |_: &ReadView<'_>, it: Booking| {
+            booked.entry(it.user).or_default().push(Booked::from(&it));
+        };
+        self.visit_bookings(spaces, month, visit).await?;
+        let (now, format) = self.read_local(|view| (view.now, view.format))?.value;
+        let used = |(user, bookings)| (user, Used::of(&parts(bookings, month, format), now));
+        Ok(booked.into_iter().map(used).collect())
+    }
+
+    /// Visits each booking that has a desk of these spaces in a month.
+    pub(super) async fn visit_bookings(
+        &self,
+        spaces: &[Space],
+        month: Month,
+        mut visit: impl FnMut(&ReadView<'_>, Booking),
+    ) -> Result<(), Failure> {
+        let around = in_utc(month)
+            .ok_or(Failure::NotFound("month"))?
+            .widened(DAY_MS);
+        // A booking is on the sheet of every day that it touches.
+        let mut seen = HashSet::new();
+        for space in spaces {
+            for day in around
+                .days()
+                .filter_map(|it| Interval::new(it.starts(), it.next().starts()).ok())
+            {
+                self.read_local(|view| {
+                    let taken = query::occupied(view.store, space.id, day).into_values();
+                    let new = taken.flatten().filter(|taken| seen.insert(taken.booking));
+                    for booking in new.filter_map(|it| query::booking(view.store, it.booking)) {
+                        if Booked::from(&booking).days_in(month).next().is_some() {
+                            visit(view, booking);
+                        }
+                    }
+                })?;
+                tokio::task::yield_now().await;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Whether a line of the month itself has used an allowance.
+fn is_charge(line: &Line) -> bool {
+    matches!(
+        line.item,
+        Item::PlanAllowance | Item::TeamShare(_) | Item::PassUsed(_)
+    ) && line.corrects.is_none()
+        && line.used + line.overage > 0
+}
+
+impl MemberUsage {
+    /// The email address; empty once it is erased.
+    #[must_use]
+    pub fn email(&self) -> &str {
+        self.contact.email.as_ref().map_or("", |it| it.as_str())
+    }
+
+    /// The display name; empty if there is none.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        self.contact.name.as_ref().map_or("", |it| it.as_str())
+    }
+
+    #[must_use]
+    pub fn overage(&self) -> Overage {
+        Overage::of(&self.lines)
+    }
+}
+
+fn by_team(statement: &Statement, members: &[MemberUsage]) -> Vec<TeamUsage> {
+    let mut sums: BTreeMap<Option<TeamId>, TeamUsage> = BTreeMap::new();
+    for figures in statement.teams().map(|it| &it.figures) {
+        let (team, lines) = (figures.team.clone(), figures.lines.clone());
+        sums.insert(
+            team.as_ref().map(|(id, _)| *id),
+            TeamUsage {
+                team,
+                lines,
+                ..TeamUsage::default()
+            },
+        );
+    }
+    for member in members {
+        let sum = sums
+            .entry(member.team.as_ref().map(|(id, _)| *id))
+            .or_default();
+        sum.team = sum.team.take().or_else(|| member.team.clone());
+        sum.members += 1;
+        sum.used.absorb(&member.used);
+        let own = member
+            .lines
+            .iter()
+            .filter(|it| !matches!(it.item, Item::TeamShare(_)));
+        sum.lines.extend(own.cloned());
+    }
+    let mut teams = Vec::from_iter(sums.into_values());
+    sort_by_name(&mut teams, |it| {
+        it.team.as_ref().map_or("", |(_, name)| name.as_str())
+    });
+    teams
+}
