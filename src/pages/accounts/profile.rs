@@ -207,7 +207,7 @@ fn data_card(ctx: &PageContext, problem: Option<&Problem>, is_only_admin: bool) 
             p { a.button href="/profile/export" download="mesto.json" { (locale.t("export")) } }
             details {
                 summary.grave { (locale.t("erase")) }
-                p { (locale.t("erase-why")) }
+                p { (locale.t("erase-why")) (crate::memberships::lines::names_kept(ctx)) }
                 @if is_only_admin { p.alert { (locale.t("only-admin")) " " a href="/admin/users" { (locale.t("only-admin-add")) } } }
                 form.stack method="post" action="/profile/erase" {
                     (ctx.hidden_fields())

@@ -1,10 +1,13 @@
 //! The form with which staff book a desk for another user.
 
 use axum::extract::{Path, RawQuery};
-use maud::html;
-use mesto_api::problem::Problem;
+use maud::{Markup, html};
+use mesto_api::problem::{Code, Problem};
 use mesto_booking::ids::UserId;
-use mesto_service::{Failure, bookings::booking::NewDetails};
+use mesto_service::{
+    Failure,
+    bookings::booking::{NewDetails, StaffException},
+};
 
 use super::{
     blocks::place,
@@ -20,12 +23,15 @@ use crate::{
     bookings::day_form::{self, Values},
     shared::{
         calls::write,
+        context::PageContext,
         date_bar, dates, empty,
         form::Form,
         links,
         picker::{self, Picker},
     },
 };
+
+const ALLOW_OVERAGE: &str = "allow_overage";
 
 pub(crate) async fn form(
     staff_ctx: StaffContext,
@@ -55,14 +61,16 @@ async fn on_behalf(
     }
     let (title, details) = (locale.t("book-for"), &day.space.details);
     let main = html! {
-        div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
+        div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } }
+            @if ctx.service().has_statements() { a.button.small href={ "/admin/spaces/" (details.slug) "/visit" } { (locale.t("visit")) } }
+        }
         @if day.halls.is_empty() { (empty::no_desks(ctx, details.slug.as_str())) } @else {
             form.card.stack.book-for method="post" action={ "/admin/spaces/" (details.slug) "/book" } data-send {
                 (ctx.hidden_fields())
                 (error_summary(ctx, problem))
                 (Picker { name: "user", label: locale.t("who"), value: &value("user"), required: true }.show(ctx, problem))
                 (bar)
-                @if let Some(choices) = choices { (choices) button.main { (locale.t("book-for-do")) } }
+                @if let Some(choices) = choices { (choices) (overage_box(ctx, value, problem)) button.main { (locale.t("book-for-do")) } }
                 @else { p.lead { (locale.t("day-nothing-free")) } }
             }
         }
@@ -72,6 +80,18 @@ async fn on_behalf(
         .at_index(read.indexed.index, read.stale)
         .status(status.unwrap_or_default())
         .show(ctx))
+}
+
+/// The leave to go beyond an allowance, which is offered once a limit has refused the booking.
+fn overage_box(ctx: &PageContext, value: Values<'_>, problem: Option<&Problem>) -> Markup {
+    let is_ticked = !value(ALLOW_OVERAGE).is_empty();
+    let is_offered = problem.is_some_and(|it| it.code() == Code::QuotaExceeded)
+        && ctx.service().has_statements();
+    html! {
+        @if is_ticked || is_offered {
+            label.check { input type="checkbox" name=(ALLOW_OVERAGE) value="yes" checked[is_ticked]; span { (ctx.locale.t("allow-overage")) } }
+        }
+    }
 }
 
 /// The member whom the picker `name` of a form names, to book for in a space.
@@ -114,6 +134,9 @@ pub(crate) async fn create(
         let keyed = form.write();
         let answered = NewDetails {
             answers: form.answers(),
+            exception: form
+                .optional(ALLOW_OVERAGE)
+                .map(|_| StaffException::Overage),
             ..NewDetails::default()
         };
         let booked = write(|| {

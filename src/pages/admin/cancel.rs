@@ -141,6 +141,7 @@ pub(super) fn return_page(back: &str) -> &str {
             "/admin/bookings",
             "/admin/today",
             "/admin/users/",
+            "/admin/statement",
             "/bookings/",
         ]
         .iter()

@@ -150,6 +150,7 @@ fn field_label(locale: &Locale, pointer: &str) -> Option<String> {
         "guest" => "guest-email",
         "guest_retention_days" => "settings-guest-days",
         "anonymize_after_days" => "settings-anonymize",
+        "invoice_names_days" => "settings-invoice-names",
         "logo" => "branding-logo",
         "accent_color" => "branding-accent",
         "notice" => "clear-notice",

@@ -33,6 +33,7 @@ mod settings;
 pub(crate) mod setup;
 mod spaces;
 mod sso;
+pub(crate) mod statements;
 mod statistics;
 mod today;
 mod undo;

@@ -22,6 +22,7 @@ use super::{
 };
 use crate::{
     PageError, PageResult,
+    memberships::month_name,
     shared::{
         calls::read, context::PageContext, dates, empty, i18n, ignored_parameters::IgnoredParams,
         links,
@@ -177,6 +178,17 @@ async fn attention(ctx: &PageContext, admin: &Admin) -> Result<Markup, Failure> 
                 requests::PATH,
             ),
         );
+    }
+    let to_close = service.month_to_close(admin).await?;
+    let to_close = to_close.map(|month| (month, format!("/admin/statement?month={month}")));
+    if let Some((month, path)) = &to_close {
+        items.push((
+            locale.t_with(
+                "statement-waits",
+                &[("month", month_name(locale, *month).into())],
+            ),
+            path,
+        ));
     }
     if !mail_state.failed.items.is_empty() {
         items.push((locale.t("overview-failed-emails"), "/admin/letters"));

@@ -8,7 +8,7 @@ use mesto_api::App;
 use super::{
     audit, blocks, book_for, bookings, branding, bulk_cancel, cancel, cluster, desk_codes, editor,
     imports, invites, mail, meetings, memberships, outbox, overview, people, removal, settings,
-    setup, spaces, statistics, today, undo, webhooks,
+    setup, spaces, statements, statistics, today, undo, webhooks,
 };
 use crate::shared::route_table::RouteTable;
 
@@ -184,13 +184,20 @@ pub(crate) fn routes() -> Router<Arc<App>> {
             "/admin/users/{user}/passes/{pass}/delete",
             people::membership::remove_pass,
         )
-        .get("/admin/statement", memberships::statement::show)
-        .get(
-            "/admin/statement/{user}",
-            memberships::statement::show_member,
+        .get("/admin/statement", statements::month::show)
+        .post("/admin/statement", statements::month::keep_names)
+        .post("/admin/statements/{month}/close", statements::month::close)
+        .get("/admin/bookings/{id}/waive", statements::waive::ask)
+        .post("/admin/bookings/{id}/waive", statements::waive::submit)
+        .post(
+            "/admin/bookings/{id}/waive/delete",
+            statements::waive::remove,
         )
-        .get("/admin/usage", memberships::usage::show)
-        .get("/admin/usage.csv", memberships::usage::file)
+        .get("/admin/spaces/{space}/visit", statements::visit::form)
+        .post("/admin/spaces/{space}/visit", statements::visit::record)
+        .get("/admin/statement/{user}", statements::member::show)
+        .get("/admin/usage", statements::usage::show)
+        .get("/admin/usage.csv", statements::usage::file)
         // Settings and emails.
         .get("/admin/settings", settings::show)
         .post("/admin/settings", settings::change)

@@ -10,8 +10,10 @@ use mesto_api::{
 };
 use mesto_booking::memberships::plan::MembershipPlan;
 use mesto_booking::settings::{
-    ANONYMIZE_AFTER_DAYS, DEFAULT_GUEST_RETENTION_DAYS, GUEST_RETENTION_DAYS, Settings,
+    ANONYMIZE_AFTER_DAYS, DEFAULT_GUEST_RETENTION_DAYS, GUEST_RETENTION_DAYS, INVOICE_NAMES_DAYS,
+    Settings,
 };
+use mesto_booking::{Instant, statistics::Month};
 use mesto_service::Failure;
 
 use super::{
@@ -23,6 +25,7 @@ use super::{
 };
 use crate::{
     PageResult,
+    memberships::{month_name, new_terms},
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -134,6 +137,10 @@ fn settings_form(
             div #default-plan {
                 (draft.choice("default_plan", &locale.t("default-plan"), default_plans(ctx, plans), body.default_plan.as_deref().unwrap_or_default()))
                 p.hint { (locale.t("default-plan-hint")) }
+                (new_terms::choice(ctx, sent.map(|(form, _)| form)))
+                @if let Some((last, _)) = now.former_default_plan.0.filter(|(last, _)| *last >= Month::in_utc_at(Instant::from_ms(ctx.service().now_ms()))) {
+                    p.hint { (locale.t_with("terms-hold-from", &[("month", month_name(locale, last.next()).into())])) }
+                }
             }
             label.check { input type="checkbox" name="verify_email" value="yes" checked[verify]; span { (locale.t("settings-verify")) } }
             (draft.shown("verify_email", body.verify_email.then_some("yes")))
@@ -144,6 +151,7 @@ fn settings_form(
             (draft.choice("language", &locale.t("settings-language"), languages, language.tag()))
             (days("guest_retention_days", "settings-guest-days", "settings-guest-days-hint", Some(body.guest_retention_days)))
             (days("anonymize_after_days", "settings-anonymize", "settings-anonymize-hint", body.anonymize_after_days))
+            (days("invoice_names_days", "settings-invoice-names", "settings-invoice-names-hint", now.invoice_names_days.0))
             button.main { (locale.t("save")) }
         }
     }
@@ -166,7 +174,7 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let changed =
         match patch_of(&form).and_then(|patch| patch.parse(form.text("version").parse().ok())) {
             Ok(change) => {
-                let keyed = form.write();
+                let keyed = form.write_terms();
                 let service = ctx.service();
                 let call = || service.change_settings(admin, &keyed, change.clone());
                 write(call).await.0
@@ -207,8 +215,11 @@ pub(super) fn patch_of(form: &Form) -> Result<SettingsPatch, Failure> {
     };
     let guest_days = days("guest_retention_days", GUEST_RETENTION_DAYS);
     let anonymize_after_days = days("anonymize_after_days", ANONYMIZE_AFTER_DAYS);
+    let names_days = days("invoice_names_days", INVOICE_NAMES_DAYS);
+    let had_names_days = form.optional(&first("invoice_names_days")).is_some();
     require_valid(wrong)?;
     Ok(SettingsPatch {
+        invoice_names_days: names_days.and_then(|days| days.or(had_names_days.then_some(0))),
         guest_retention_days: guest_days.map(|days| days.unwrap_or(DEFAULT_GUEST_RETENTION_DAYS)),
         anonymize_after_days,
         default_plan: form

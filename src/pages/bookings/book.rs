@@ -448,6 +448,7 @@ pub(crate) async fn create(ctx: PageContext, form: Form) -> PageResult {
     let asked = Asked::at(&ctx, wanted.desk).await;
     let details = match Asked::info(&form) {
         Ok(info) => NewDetails {
+            exception: None,
             info,
             answers: asked.answers(&form),
         },

@@ -143,6 +143,7 @@ pub(crate) async fn create(ctx: PageContext, Path(space): Path<String>, form: Fo
     }
     let booked = async {
         let details = NewDetails {
+            exception: None,
             info: info_of(&form)?,
             answers: form.answers(),
         };

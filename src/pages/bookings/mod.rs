@@ -228,6 +228,7 @@ fn booking_main(
                 @if booking.checked_in_at.is_some() { p.fine { (icon("check")) " " (say("checked-in")) } }
                 @if booking.released_at.is_some() { p.fine { (locale.t_of("released", placed.desk.kind(), &[])) } }
                 @if let Some(notice) = &placed.shown.details.notice { p.alert.user-text { (notice) } }
+                (crate::admin::statements::waive::on_booking_page(ctx, &placed.shown.details))
                 (related_links)
                 (running::actions(ctx, placed, day.now))
                 @if status == BookingStatus::Active {

@@ -175,5 +175,5 @@ async fn change(ctx: &PageContext, desk: &str, form: &Form, action: ReleaseActio
         problem,
         in_the_way,
     };
-    super::page(ctx, None, Some(&refused)).await
+    super::page(ctx, None, None, Some(&refused)).await
 }

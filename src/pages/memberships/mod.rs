@@ -2,6 +2,8 @@
 
 pub(crate) mod allowances;
 pub(crate) mod desks;
+pub(crate) mod lines;
+pub(crate) mod new_terms;
 pub(crate) mod overage;
 pub(crate) mod team;
 pub(crate) mod team_booking;
@@ -13,11 +15,12 @@ use mesto_booking::{
     instant::HOUR_MS,
     memberships::{allowance::Unit, charges::Source, plan::MembershipPlan},
     spaces::desk_kind::DeskKind,
+    statements::{line::Payer, used::Used},
     statistics::Month,
 };
 use mesto_service::{
     Consistency, Failure,
-    memberships::{assignments::AssignedDesk, balances::MemberMonth, plans::Place, usage::Used},
+    memberships::{assignments::AssignedDesk, balances::MemberMonth, plans::Place},
     spaces::day::{Cell, WhichDay},
 };
 
@@ -40,10 +43,18 @@ pub(crate) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
         Some("done=taken-back") => Some("take-back-done"),
         _ => None,
     };
-    page(&ctx, done, None).await
+    let month =
+        links::parameter(&query.unwrap_or_default(), "month").and_then(|it| it.parse().ok());
+    page(&ctx, month, done, None).await
 }
 
-async fn page(ctx: &PageContext, done: Option<&str>, refused: Option<&Refused<'_>>) -> PageResult {
+/// `month` is that of the statement; the current one by default.
+async fn page(
+    ctx: &PageContext,
+    month: Option<Month>,
+    done: Option<&str>,
+    refused: Option<&Refused<'_>>,
+) -> PageResult {
     let (caller, service, locale) = (ctx.member()?.caller, ctx.service(), &ctx.locale);
     let this = read(|consistency| service.allowance(&caller, consistency, None)).await?;
     // The first read has brought this node up to date.
@@ -52,6 +63,12 @@ async fn page(ctx: &PageContext, done: Option<&str>, refused: Option<&Refused<'_
     let next = next.await?.value;
     let places = service.plan_places(&caller, local).await?.value;
     let desks = service.own_desks(&caller, local).await?.value;
+    let statement = service.own_statement(&caller, local, month.unwrap_or(allowance.month));
+    let statement = statement.await?.value;
+    let own = statement
+        .entries
+        .iter()
+        .find(|it| it.figures.payer == Payer::Member(caller.user));
     let main = html! {
         h1 { (locale.t("membership")) }
         @if let Some(done) = done { div.banner.done role="status" { strong { (locale.t(done)) } } }
@@ -72,9 +89,14 @@ async fn page(ctx: &PageContext, done: Option<&str>, refused: Option<&Refused<'_
                     @if allowance.team.is_none() { p { (locale.t("membership-no-plan-why")) } }
                 }
                 @if let Some(next) = next_plan(locale, allowance) { p { (next) } }
+                @if let Some(next) = next_team(locale, allowance) { p.user-text { (next) } }
                 @if let Some(team) = &allowance.team { p { (locale.t("team")) ": " a.user-text href=(team::PATH) { (team) } } }
             }
             @for desk in &desks { (desks::card(ctx, desk, refused)) }
+        }
+        div.own-statement {
+            (month_links(locale, "/membership", statement.month))
+            (lines::card(locale, &statement, own))
         }
     };
     let status = refused.map(|refused| refused.problem.code().status());
@@ -142,6 +164,21 @@ pub(crate) fn next_plan(locale: &Locale, membership: &MemberMonth) -> Option<Str
         &[
             ("month", month_name(locale, *from).into()),
             ("plan", plan.into()),
+        ],
+    ))
+}
+
+/// The same for a change of team.
+pub(crate) fn next_team(locale: &Locale, membership: &MemberMonth) -> Option<String> {
+    let (from, team) = membership.next_team.as_ref()?;
+    let team = team
+        .as_ref()
+        .map_or_else(|| locale.t("team-no-team"), ToString::to_string);
+    Some(locale.t_with(
+        "next-plan-is",
+        &[
+            ("month", month_name(locale, *from).into()),
+            ("plan", team.into()),
         ],
     ))
 }

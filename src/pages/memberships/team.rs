@@ -6,18 +6,21 @@ use mesto_api::problem::{Code, Problem};
 use mesto_booking::{
     accounts::account::User,
     ids::TeamInvitationId,
-    memberships::team::TeamInvitation,
+    memberships::{allowance::Unit, team::TeamInvitation},
     statistics::Month,
     text::{Email, Name},
 };
 use mesto_service::{
     Consistency, Failure,
     bookings::shown::ShownBooking,
-    memberships::my_team::{MyTeam, TeamMember},
+    memberships::{
+        my_team::{MyTeam, TeamMember},
+        new_terms::TermsStart,
+    },
     text,
 };
 
-use super::{allowances, booked_kinds, month_links};
+use super::{allowances, booked_kinds, lines, month_links, month_name, new_terms};
 use crate::{
     PageError, PageResult,
     shared::{
@@ -81,6 +84,7 @@ fn invitation_card(ctx: &PageContext, invitation: &TeamInvitation, team: &Name) 
             p { (locale.t("team-invited-why")) }
             form.actions method="post" action={ (PATH) "/invitations/" (invitation.id) "/accept" } data-send {
                 (ctx.hidden_fields())
+                (new_terms::choice(ctx, None))
                 button.main { (locale.t("team-accept")) }
                 button formaction={ (PATH) "/invitations/" (invitation.id) "/delete" } { (locale.t("team-decline")) }
             }
@@ -100,6 +104,11 @@ async fn managed(
         .service()
         .team_bookings(&caller, Consistency::LOCAL, Some(mine.month));
     let bookings = bookings.await?.value;
+    let statement = ctx
+        .service()
+        .own_statement(&caller, Consistency::LOCAL, mine.month)
+        .await?
+        .value;
     let mut spaces = all_spaces(ctx).await?.indexed.value;
     spaces.retain(|it| !it.is_archived());
     let offset = links::parameter(query, "offset").and_then(|it| it.parse::<u32>().ok());
@@ -115,6 +124,7 @@ async fn managed(
         required: true,
     };
     Ok(html! {
+        (lines::card(locale, &statement, statement.teams().next()))
         section.card #members {
             div.page-head {
                 h2 { (locale.t("team-members")) }
@@ -155,26 +165,34 @@ fn member_row(
     ctx: &PageContext,
     TeamMember {
         user,
+        has_left,
         used,
         charged,
     }: &TeamMember,
 ) -> Markup {
-    let (locale, is_manager) = (&ctx.locale, user.team.0.is_some_and(|it| it.is_manager));
+    let (locale, is_manager) = (
+        &ctx.locale,
+        !has_left && user.team.0.is_some_and(|it| it.is_manager),
+    );
     html! {
         li id=(user.id) {
             span {
-                strong.user-text { (user.name()) } @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
+                strong.user-text { (lines::name_or_erased(locale, user.name())) } @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
+                @if *has_left { " " span.tag { (locale.t("team-has-left")) } }
+                @else if let Some(next) = user.next_team.0 { " " span.tag { (locale.t_with("team-leaves", &[("month", month_name(locale, next.from).into())])) } }
                 br; span.fine { (booked_kinds(locale, used)) }
             }
             span { @for line in charged { div {
-                (allowances::kinds(locale, line.key.kinds)) ": " (allowances::quantity(locale, line.key.unit, line.used))
-                " " (allowances::overage_tag(locale, line.key.unit, line.overage))
+                @let unit = line.unit.unwrap_or(Unit::Hours);
+                (allowances::kinds(locale, line.kinds)) ": " (allowances::quantity(locale, unit, line.used.unsigned_abs()))
+                " " (allowances::overage_tag(locale, unit, line.overage.unsigned_abs()))
             } } }
-            @if !is_manager { details {
+            @if !is_manager && !has_left { details {
                 summary.grave { (locale.t("team-remove")) "…" }
                 form method="post" action={ (PATH) "/members/" (user.id) "/remove" } data-send {
                     (ctx.hidden_fields())
                     p.hint { (locale.t("team-remove-why")) }
+                    (new_terms::choice(ctx, None))
                     button.small.danger { (locale.t_with("team-remove-name", &[("name", user.name().to_owned().into())])) }
                 }
             } }
@@ -189,6 +207,7 @@ fn booking_row(ctx: &PageContext, user: &User, shown: &ShownBooking) -> Markup {
             span { strong.user-text { (user.name()) } ", " (details.desk_label)
                 @if booking.is_guest() { " " span.tag { (ctx.locale.t("guest")) } }
                 @if booking.released_at.is_some() { " " span.tag.bad { (ctx.locale.t("kind-no-show")) } }
+                @if booking.is_waived() { " " span.tag.free { (ctx.locale.t("waived")) } }
             }
             span { (ctx.interval(booking.interval, &details.time_zone)) }
         }
@@ -226,11 +245,26 @@ pub(crate) async fn invite(ctx: PageContext, form: Form) -> PageResult {
 }
 
 pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, keyed, id) = (ctx.member()?.caller, form.write(), invitation_id(&id)?);
+    let (caller, keyed, id) = (
+        ctx.member()?.caller,
+        form.write_terms(),
+        invitation_id(&id)?,
+    );
     let accepted = write(|| ctx.service().accept_team_invitation(&caller, &keyed, id))
         .await
         .0;
-    finish(&ctx, &form, accepted.map(|_| ctx.locale.t("team-joined"))).await
+    finish(
+        &ctx,
+        &form,
+        accepted.map(|it| {
+            ctx.locale.t(if it.value.team().is_some() {
+                "team-joined"
+            } else {
+                "terms-scheduled"
+            })
+        }),
+    )
+    .await
 }
 
 pub(crate) async fn delete_invitation(
@@ -255,9 +289,25 @@ pub(crate) async fn remove_member(
     Path(user): Path<String>,
     form: Form,
 ) -> PageResult {
-    let (caller, keyed) = (ctx.member()?.caller, form.write());
+    // The days that are over stay with the team, and the member's other charges are not the manager's to see.
+    let (caller, mut keyed) = (ctx.member()?.caller, form.write_terms());
+    let is_postponed = keyed.terms_start == TermsStart::NextMonth;
+    if !is_postponed {
+        keyed.terms_start = TermsStart::ThisMonth;
+    }
     let removed = write(|| ctx.service().remove_from_team(&caller, &keyed, &user))
         .await
         .0;
-    finish(&ctx, &form, removed.map(|_| ctx.locale.t("team-removed"))).await
+    finish(
+        &ctx,
+        &form,
+        removed.map(|_| {
+            ctx.locale.t(if is_postponed {
+                "terms-scheduled"
+            } else {
+                "team-removed"
+            })
+        }),
+    )
+    .await
 }

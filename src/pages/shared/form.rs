@@ -18,6 +18,7 @@ use mesto_api::{
 use mesto_booking::Fingerprint;
 use mesto_service::{
     Context, IdempotencyKey, Write, bookings::channel::Channel, meetings::questions::GivenAnswers,
+    memberships::new_terms::TermsStart,
 };
 
 use super::{
@@ -40,6 +41,10 @@ pub(crate) const ANSWER_PREFIX: &str = "answers/";
 pub(crate) const OVERAGE_ACCEPTED: &str = "overage";
 /// The field of a form that has shown whom its edit affects.
 pub(crate) const EDIT_CONFIRMED: &str = "confirmed";
+/// The field that says when a new plan or team begins. Without one of its values, the form has not shown its warning.
+pub(crate) const TERMS_FROM: &str = "terms_from";
+pub(crate) const THIS_MONTH: &str = "this";
+pub(crate) const NEXT_MONTH: &str = "next";
 
 /// A form that was sent from one of our pages.
 #[derive(Debug, Clone)]
@@ -147,9 +152,24 @@ impl Form {
         }
         let key = format!("page-{}", &hasher.finalize().to_hex()[..40]);
         Write {
+            terms_start: TermsStart::ThisMonth,
             context: self.context.clone(),
             key: IdempotencyKey::parse(&key),
             fingerprint: Fingerprint::of(&[b"POST", self.path.as_bytes(), canonical.as_bytes()]),
+        }
+    }
+
+    /// As [`Self::write`], for a form that changes a plan or a team.
+    #[must_use]
+    pub fn write_terms(&self) -> Write {
+        let terms_start = match self.first(TERMS_FROM) {
+            Some(THIS_MONTH) => TermsStart::ThisMonth,
+            Some(NEXT_MONTH) => TermsStart::NextMonth,
+            _ => TermsStart::AskFirst,
+        };
+        Write {
+            terms_start,
+            ..self.write()
         }
     }
 

@@ -130,6 +130,9 @@ fn sentence(
             Some(locale.t("membership-no-plan"))
         }
         EventKind::Identity(Identity::TeamSet { team: None, .. }) => Some(locale.t("team-no-team")),
+        EventKind::Identity(Identity::MonthClosed { month }) => {
+            Some(crate::memberships::month_name(locale, *month))
+        }
         EventKind::Imported { bookings } => Some(bookings.to_string()),
         _ => shown
             .plan_or_team

@@ -11,11 +11,13 @@ use mesto_booking::{
 };
 use mesto_service::FieldError;
 
+use crate::memberships::{allowances::describe, month_name, new_terms};
 use crate::{
     admin::inputs::{Draft, FormField, number},
     memberships::allowances,
     shared::{context::PageContext, form::Form},
 };
+use mesto_booking::statistics::Month;
 
 const CHOICES: [&[DeskKind]; 7] = [
     &[Desk],
@@ -137,4 +139,22 @@ pub(super) fn parse_rows(
         rows.filter_map(|row| parse(form, &format!("allowances/{row}/"), wrong))
             .collect(),
     )
+}
+
+/// The choice of when changed allowances begin. `pending` are those that still hold for a month, if the form shows the next month's.
+pub(super) fn start(
+    ctx: &PageContext,
+    sent: Option<(&Form, &Problem)>,
+    pending: Option<(Month, Vec<Allowance>)>,
+) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        @if let Some((month, allowances)) = pending {
+            @let words = Vec::from_iter(allowances.iter().map(|it| describe(locale, it)));
+            @let until = if words.is_empty() { locale.t("allowance-no-limit") } else { words.join(" · ") };
+            p.banner #pending { (locale.t_with("terms-hold-from", &[("month", month_name(locale, month.next()).into())])) " " (month_name(locale, month)) ": " (until) }
+        }
+        (new_terms::choice(ctx, sent.map(|(form, _)| form)))
+        p.hint { (locale.t("allowances-change-hint")) }
+    }
 }

@@ -1,8 +1,6 @@
-//! The admin pages of memberships: plans, teams, assigned desks, usage and month's end.
+//! Pages for plans, teams and assigned desks.
 
 pub(super) mod allowances;
 pub(super) mod desks;
 pub(super) mod plans;
-pub(super) mod statement;
 pub(super) mod teams;
-pub(super) mod usage;

@@ -9,7 +9,11 @@ use mesto_booking::{
     memberships::plan::{MAX_HOURS_PER_MONTH, MembershipPlan},
     spaces::desk_kind::DeskKind,
 };
-use mesto_service::{Failure, collation::sorted_by_name, memberships::plans::Place};
+use mesto_service::{
+    Failure,
+    collation::sorted_by_name,
+    memberships::{new_terms::Owner, plans::Place},
+};
 
 use super::allowances;
 use crate::{
@@ -85,13 +89,14 @@ async fn plan_page(
     let found = read(|consistency| service.plan(admin, consistency, name)).await?;
     let places = read(|consistency| service.plan_places(caller, consistency)).await?;
     let plan = &found.indexed.value;
+    let pending = service.allowances_until_next_month(Owner::Plan(plan.id))?;
     let main = html! {
         div.page-head { h1 { (plan.name) } }
         (error_summary(ctx, not_deleted))
         form.card.stack method="post" action={ "/admin/plans/" (plan.id) } data-send {
             (Draft::new(ctx, sent).version("version", plan.version))
             (fields(ctx, Some(plan), &places.indexed.value, sent))
-            p.hint { (locale.t("allowances-change-hint")) }
+            (allowances::start(ctx, sent, pending))
             button.main { (locale.t("save")) }
         }
         form.card.stack method="post" action={ "/admin/plans/" (plan.id) "/delete" } data-send {
@@ -214,7 +219,7 @@ async fn save(admin_ctx: &AdminContext, plan: Option<&str>, form: &Form) -> Resu
             .then(|| form.optional("charge_guests").is_some()),
         allowances: allowances.map(Some),
     };
-    let (request, keyed) = (request.parse()?, form.write());
+    let (request, keyed) = (request.parse()?, form.write_terms());
     let (service, version) = (admin_ctx.ctx.service(), form.text("version").parse().ok());
     let call = || service.save_plan(&admin_ctx.admin, &keyed, plan, &request, version);
     write(call).await.0.map(|_| ())

@@ -11,7 +11,7 @@ use mesto_service::{
         user_list::UserChange,
     },
     collation::sorted_by_name,
-    memberships::{plans::Place, teams::MembershipRequest},
+    memberships::{new_terms::Owner, plans::Place, teams::MembershipRequest},
 };
 
 use super::{
@@ -25,16 +25,15 @@ use crate::{
         form_problem,
         inputs::{Draft, FormField, error_summary, require_valid},
         layout::{Section, page, success_banner},
-        people,
+        people::{self, terms::Subject},
     },
-    memberships::{allowances::describe, zones},
+    memberships::{allowances::describe, month_name, new_terms, zones},
     shared::{
         calls::{read, write},
         context::PageContext,
-        form::Form,
+        form::{Form, NEXT_MONTH, TERMS_FROM},
         layout::redirect,
         links,
-        notice::Notice,
         picker::{self, Picker},
         table::pager,
     },
@@ -104,6 +103,7 @@ async fn team_page(
     let found = read(|consistency| service.team(admin, consistency, name)).await?;
     let places = read(|consistency| service.plan_places(caller, consistency)).await?;
     let team = &found.indexed.value;
+    let pending = service.allowances_until_next_month(Owner::Team(team.id))?;
     let search = UserSearch {
         team: Some(team.id.to_string()),
         ..UserSearch::default()
@@ -134,13 +134,14 @@ async fn team_page(
             form.inline method="post" action={ (path) "/members" } data-send {
                 (ctx.hidden_fields())
                 (Picker { name: "user", label: locale.t("who"), value: &typed, required: true }.show(ctx, problem))
+                (new_terms::choice(ctx, sent.map(|(form, _)| form)))
                 button { (locale.t("team-add")) }
             }
         }
         form.card.stack method="post" action=(path) data-send {
             (Draft::new(ctx, own).version("version", team.version))
             (fields(ctx, Some(team), &places.indexed.value, own))
-            p.hint { (locale.t("allowances-change-hint")) }
+            (allowances::start(ctx, own, pending))
             button.main { (locale.t("save")) }
         }
         form.card.stack method="post" action={ (path) "/delete" } data-send {
@@ -162,13 +163,21 @@ fn member_row(ctx: &PageContext, user: &User) -> Markup {
     };
     html! {
         tr id=(user.id) {
-            th scope="row" { (people::link(ctx, user)) @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } } }
+            th scope="row" { (people::link(ctx, user)) @if is_manager { " " span.tag.mine { (locale.t("team-manager")) } }
+                @if let Some(next) = user.next_team.0 { " " span.tag { (locale.t_with("team-leaves", &[("month", month_name(locale, next.from).into())])) } }
+            }
             td.do { form method="post" action=(people::path(user)) data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="version" value=(user.version);
                 @if is_manager { (button("manages_team", "no", "team-unmake-manager")) } @else { (button("manages_team", "yes", "team-make-manager")) }
                 " " (button("team", "", "team-remove"))
-            } }
+            }
+            @if user.next_team.0.is_none() && ctx.service().has_statements() { form method="post" action=(people::path(user)) data-send {
+                (ctx.hidden_fields())
+                input type="hidden" name="version" value=(user.version);
+                input type="hidden" name=(TERMS_FROM) value=(NEXT_MONTH);
+                (button("team", "", "team-remove-next-month"))
+            } } }
         }
     }
 }
@@ -215,7 +224,7 @@ async fn save(
         allowances,
         zones: Some(Some(form.all("zones").to_vec())),
     };
-    let (request, keyed) = (request.parse()?, form.write());
+    let (request, keyed) = (request.parse()?, form.write_terms());
     let (service, version) = (admin_ctx.ctx.service(), form.text("version").parse().ok());
     let saved = write(|| service.save_team(&admin_ctx.admin, &keyed, team, &request, version))
         .await
@@ -284,7 +293,7 @@ pub(crate) async fn add_member(
     Path(team): Path<String>,
     form: Form,
 ) -> PageResult {
-    let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write());
+    let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write_terms());
     let added = async {
         let found = read(|consistency| ctx.service().team(admin, consistency, &team))
             .await?
@@ -298,13 +307,7 @@ pub(crate) async fn add_member(
             },
             ..UserChange::default()
         };
-        let user = match write(|| {
-            ctx.service()
-                .change_user(admin, &keyed, &address, change.clone())
-        })
-        .await
-        .0
-        {
+        let old = match read(|consistency| ctx.service().user(admin, consistency, &address)).await {
             Err(Failure::NotFound("user")) => Err(Failure::field(
                 "/user",
                 "unknown_user",
@@ -312,15 +315,15 @@ pub(crate) async fn add_member(
             )),
             user => user,
         };
-        let with = [
-            ("name", people::name(ctx, &user?.value).into()),
-            ("value", found.name.to_string().into()),
-        ];
-        Ok(Notice::new(ctx.locale.t_with("person-team", &with)).at(
-            ctx,
-            &format!("{PATH}/{}", found.id),
-            "members",
-        ))
+        let old = old?.indexed.value;
+        let new = write(|| {
+            ctx.service()
+                .change_user(admin, &keyed, &address, change.clone())
+        })
+        .await
+        .0?;
+        let notice = people::terms::notice(&admin_ctx, &old, &new.value, Subject::Team).await?;
+        Ok(notice.at(ctx, &format!("{PATH}/{}", found.id), "members"))
     };
     finish(&admin_ctx, &team, &form, added.await).await
 }

@@ -5,13 +5,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use maud::{Markup, html};
-use mesto_booking::{accounts::account::DetailsChange, memberships::plan::MembershipPlan};
-use mesto_service::{Failure, Write, accounts::user_list::UserChange};
+use mesto_booking::{
+    accounts::account::{DetailsChange, User},
+    memberships::plan::MembershipPlan,
+};
+use mesto_service::{
+    Failure, Write,
+    accounts::user_list::UserChange,
+    memberships::{new_terms::TermsStart, teams::MembershipRequest},
+};
 
 use super::{PATH, directory::PAGE, plan_name, plan_value};
 use crate::{
     PageError, PageResult,
     admin::context::AdminContext,
+    memberships::new_terms,
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -33,6 +41,7 @@ pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Markup {
                     span #bulk-plan { (locale.t("membership-set")) }
                     @for plan in plans { button.small name="plan" value=(plan.id) { (plan.name) } }
                     button.small name="plan" value="" { (locale.t("membership-no-plan")) }
+                    (new_terms::choice(ctx, None))
                 }
             }
             button.small name="status" value="active" { (locale.t("user-admit")) }
@@ -50,7 +59,8 @@ fn ids(values: &[String]) -> BTreeSet<&str> {
     values.iter().flat_map(|it| it.split_whitespace()).collect()
 }
 
-/// The change of each account. Undo sends `plans`, each with a plan, a colon and its members.
+/// The change of each account. Undo sends `plans`, each with a plan, a colon and its members, or `next_plans`, where a month
+/// and a colon come first.
 fn changes(form: &Form) -> BTreeMap<&str, UserChange> {
     let to_plan = |plan: &str| UserChange {
         plan: Some(Some(plan.to_owned()).filter(|it| !it.is_empty())),
@@ -75,7 +85,49 @@ fn changes(form: &Form) -> BTreeMap<&str, UserChange> {
     for (plan, users) in form.all("plans").iter().filter_map(|it| it.split_once(':')) {
         all.extend(users.split_whitespace().map(|id| (id, to_plan(plan))));
     }
+    for value in form.all("next_plans") {
+        if let [from, plan, users] = Vec::from_iter(value.split(':'))[..] {
+            let next = from
+                .parse()
+                .ok()
+                .map(|from| (Some(plan.to_owned()).filter(|it| !it.is_empty()), from));
+            let membership = MembershipRequest {
+                next_plan: Some(next),
+                ..MembershipRequest::default()
+            };
+            let change = UserChange {
+                membership,
+                ..UserChange::default()
+            };
+            all.extend(users.split_whitespace().map(|id| (id, change.clone())));
+        }
+    }
     all
+}
+
+/// The fields that give these accounts their former plans, or their former next plans.
+fn undo_plans(before: &[User], is_postponed: bool) -> Vec<(&'static str, String)> {
+    let mut groups: BTreeMap<String, String> = BTreeMap::new();
+    for user in before {
+        let key = match user.next_plan.0 {
+            _ if !is_postponed => plan_value(user),
+            Some(next) => format!(
+                "{}:{}",
+                next.from,
+                next.plan.map(|it| it.to_string()).unwrap_or_default()
+            ),
+            None => ":".to_owned(),
+        };
+        groups
+            .entry(key)
+            .or_default()
+            .push_str(&format!("{} ", user.id));
+    }
+    let name = if is_postponed { "next_plans" } else { "plans" };
+    groups
+        .iter()
+        .map(|(key, users)| (name, format!("{key}:{users}")))
+        .collect()
 }
 
 pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
@@ -84,6 +136,23 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let wanted = changes(&form);
     if wanted.len() > PAGE {
         return Err(Failure::field("/users", "too_many", format!("select at most {PAGE}")).into());
+    }
+    let (start, sets_plan) = (form.write_terms().terms_start, !form.all("plan").is_empty());
+    if sets_plan && start == TermsStart::AskFirst {
+        let users = Vec::from_iter(wanted.keys().filter_map(|it| it.parse().ok()));
+        let checked = service
+            .check_new_plan(admin, &users, form.optional("plan").as_deref())
+            .await;
+        if let Err(failure @ Failure::NewTerms(_)) = checked {
+            return Err(PageError::of_form(failure, ctx, &form));
+        }
+    }
+    let is_postponed = sets_plan && start == TermsStart::NextMonth;
+    let is_undo = !form.all("plans").is_empty() || !form.all("next_plans").is_empty();
+    let mut wanted = Vec::from_iter(wanted);
+    // Colleagues share a team's time, so their charges come back exactly only in the reverse order.
+    if is_undo {
+        wanted.reverse();
     }
     let (mut before, mut refused) = (Vec::new(), 0);
     for (id, change) in &wanted {
@@ -95,7 +164,10 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
             if old.id == caller.user && change.disabled == Some(true) {
                 return Err(Failure::Forbidden);
             }
-            let unkeyed = Write::unkeyed(&ctx.context);
+            let mut unkeyed = Write::unkeyed(&ctx.context);
+            if is_postponed {
+                unkeyed.terms_start = start;
+            }
             let new = write(|| service.change_user(admin, &unkeyed, id, change.clone()))
                 .await
                 .0?;
@@ -118,7 +190,8 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
         .indexed
         .value;
     let (id, undo_status) = match form.text("status").as_str() {
-        _ if !form.all("plans").is_empty() => ("people-plans-restored", None),
+        _ if is_undo => ("people-plans-restored", None),
+        _ if is_postponed => ("people-next-plan-set", None),
         "disabled" => ("people-were-suspended", Some("active")),
         "active" => ("people-were-admitted", Some("disabled")),
         _ => ("people-plan-set", None),
@@ -137,22 +210,15 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
             locale.t_with("people-not-changed", &[("count", refused.into())])
         );
     }
-    let mut by_plan: BTreeMap<String, String> = BTreeMap::new();
-    for user in &before {
-        by_plan
-            .entry(plan_value(user))
-            .or_default()
-            .push_str(&format!("{} ", user.id));
-    }
-    let undo: Vec<_> = match undo_status {
+    let undo = match undo_status {
         Some(status) => vec![
             ("status", status.to_owned()),
-            ("users", by_plan.into_values().collect()),
+            (
+                "users",
+                Vec::from_iter(before.iter().map(|it| it.id.to_string())).join(" "),
+            ),
         ],
-        None => by_plan
-            .iter()
-            .map(|(plan, users)| ("plans", format!("{plan}:{users}")))
-            .collect(),
+        None => undo_plans(&before, is_postponed || !form.all("next_plans").is_empty()),
     };
     let notice = Notice::new(text);
     let notice = if before.is_empty() {

@@ -4,7 +4,7 @@ use axum::extract::Path;
 use maud::html;
 use mesto_api::accounts::wire::{
     account::RoleBody,
-    admin::{NextPlanBody, UserChangeRequest},
+    admin::{NextPlanBody, NextTeamBody, UserChangeRequest},
 };
 use mesto_booking::{
     Refusal,
@@ -13,7 +13,8 @@ use mesto_booking::{
 use mesto_service::{Failure, imports::invitations::INVITATION_DAYS};
 
 use super::{
-    PATH, has_account, member, name, path, plan_name, plan_value, role_value, team_name, team_value,
+    PATH, has_account, member, name, path, role_value,
+    terms::{self, Subject},
 };
 use crate::{
     PageError, PageResult,
@@ -58,6 +59,13 @@ fn request(form: &Form, old: &User) -> UserChangeRequest {
                 from,
             })
         }),
+        next_team: sent("next_team/from").map(|from| {
+            from.map(|from| NextTeamBody {
+                team: form.optional("next_team/team"),
+                manages_team: form.text("next_team/manages_team") == "yes",
+                from,
+            })
+        }),
         team: sent("team"),
         // The box follows a hidden "no". It means nothing beside "no team".
         manages_team: form
@@ -88,7 +96,7 @@ pub(crate) async fn change(
         }
         let (change, keyed) = (
             request.parse(form.text("version").parse().ok())?,
-            form.write(),
+            form.write_terms(),
         );
         let call = || {
             ctx.service()
@@ -117,7 +125,7 @@ async fn notice(
     old: &User,
     new: &User,
 ) -> Result<Notice, Failure> {
-    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let ctx = &admin_ctx.ctx;
     let has = |field| !form.all(field).is_empty();
     let (id, value, undo) = if has("role") {
         let is_risky = new.role != Role::Member && new.email_verified_at.is_none();
@@ -132,22 +140,10 @@ async fn notice(
             super::role(ctx, new.role, &spaces),
             Some(("role", role_value(old.role))),
         )
-    } else if has("plan") {
-        let plans = read(|consistency| ctx.service().plans(admin, consistency)).await?;
-        let plan = plan_name(ctx, &plan_value(new), &plans.indexed.value);
-        ("person-plan", plan, Some(("plan", plan_value(old))))
-    } else if has("team") || has("manages_team") {
-        let teams = read(|consistency| ctx.service().teams(admin, consistency)).await?;
-        let id = if new.team.0.is_some_and(|it| it.is_manager) {
-            "person-team-manager"
-        } else {
-            "person-team"
-        };
-        (
-            id,
-            team_name(ctx, new.team(), &teams.indexed.value),
-            Some(("team", team_value(old))),
-        )
+    } else if has("plan") || has("next_plan/from") {
+        return terms::notice(admin_ctx, old, new, Subject::Plan).await;
+    } else if has("team") || has("manages_team") || has("next_team/from") {
+        return terms::notice(admin_ctx, old, new, Subject::Team).await;
     } else if has("status") && new.is_active() {
         (
             "person-admitted",
@@ -171,20 +167,7 @@ async fn notice(
         &[("name", name(ctx, new).into()), ("value", value.into())],
     ));
     Ok(match undo.filter(|_| new.version != old.version) {
-        Some(field) => {
-            let managed = if old.team.0.is_some_and(|it| it.is_manager) {
-                "yes"
-            } else {
-                "no"
-            };
-            let managed = (field.0 == "team").then(|| ("manages_team", managed.to_owned()));
-            notice.undo(
-                path(new),
-                [field, ("version", new.version.to_string())]
-                    .into_iter()
-                    .chain(managed),
-            )
-        }
+        Some(field) => notice.undo(path(new), [field, ("version", new.version.to_string())]),
         None => notice,
     })
 }

@@ -287,7 +287,7 @@ fn access(
             }
             details.sure #erase {
                 summary.grave { (locale.t("erase")) "…" }
-                p.hint { (locale.t("person-erase-why")) }
+                p.hint { (locale.t("person-erase-why")) (crate::memberships::lines::names_kept(ctx)) }
                 (post("erase", html! {
                     label.check { input type="checkbox" name="sure" value="yes" required; span { (locale.t("person-erase-sure")) } }
                     button.small.danger { (locale.t("erase")) }

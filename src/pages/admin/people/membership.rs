@@ -26,7 +26,7 @@ use crate::{
         inputs::{FormField, choice, require_valid},
         memberships::allowances as fields,
     },
-    memberships::{allowances, month_name, next_plan},
+    memberships::{allowances, month_name, new_terms, next_plan, next_team},
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -64,6 +64,7 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
             @if can_change && !member.plans.is_empty() {
                 (change_form(ctx, user, &html! {
                     (choice("plan", &locale.t("membership-plan"), plans.clone(), &plan_value(user)))
+                    (new_terms::choice(ctx, None))
                     button { (locale.t("membership-set")) }
                 }))
             } @else { p { strong { (plan_name(ctx, &plan_value(user), &member.plans)) } } }
@@ -83,11 +84,17 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
             @if can_change && !member.teams.is_empty() {
                 (change_form(ctx, user, &html! {
                     (choice("team", &locale.t("team"), teams, &team_value(user)))
+                    (new_terms::choice(ctx, None))
                     button { (locale.t("team-set")) }
                     input type="hidden" name="manages_team" value="no";
                     label.check { input type="checkbox" name="manages_team" value="yes" checked[is_manager]; span { (locale.t("team-manages")) } }
                 }))
             } @else if user.team().is_some() { p.user-text { (locale.t("team")) ": " (team_name(ctx, user.team(), &member.teams)) } }
+            @if let Some(next) = next_team(locale, month) {
+                @if can_change {
+                    (change_form(ctx, user, &html! { p.user-text { (next) } button.small name="next_team/from" value="" { (locale.t("team-withdraw")) } }))
+                } @else { p.user-text { (next) } }
+            }
             (allowances::balances(locale, &balances))
             dl.facts {
                 dt { (locale.t("person-this-month")) }
@@ -148,13 +155,21 @@ pub(super) fn passes(
         hint: None,
         required: false,
     };
+    let name = FormField {
+        name: "name",
+        label: locale.t("pass-name"),
+        kind: "text",
+        value: sent.map(|(form, _)| form.text("name")).unwrap_or_default(),
+        hint: None,
+        required: false,
+    };
     html! {
         section.card #passes {
             h2 { (locale.t("passes")) }
             @if !member.passes.is_empty() { ul.rows { @for pass in member.passes.iter().rev() { li id=(pass.id) {
                 @let what = allowances::describe(locale, &pass.allowance);
                 span {
-                    strong { (what) } br;
+                    strong.user-text { @if let Some(name) = &pass.name.0 { (name) " · " } (what) } br;
                     span.fine {
                         (locale.t_with("pass-used", &[("used", allowances::quantity(locale, pass.allowance.unit, pass.used).into())]))
                         @if let Some(last) = pass.expires_on { ", " (locale.t_with("pass-until", &[("date", last.to_string().into())])) }
@@ -175,6 +190,7 @@ pub(super) fn passes(
                 form.stack method="post" action=(action) data-send {
                     (ctx.hidden_fields())
                     div.allowance { (fields::terms(ctx, sent, "", (Some(&usual), false))) (expiry.show(ctx, sent.map(|(_, problem)| problem))) }
+                    @if ctx.service().has_statements() { (name.show(ctx, sent.map(|(_, problem)| problem))) }
                     p.hint { (locale.t("pass-hint")) }
                     button { (locale.t("pass-give")) }
                 }
@@ -217,9 +233,10 @@ pub(crate) async fn give_pass(
             kinds: terms.kinds,
             overage: None,
             expires_on,
+            name: form.optional("name"),
         };
         let (wanted, keyed) = (wanted.parse()?, form.write());
-        write(|| ctx.service().give_pass(staff, &keyed, &user, wanted))
+        write(|| ctx.service().give_pass(staff, &keyed, &user, &wanted))
             .await
             .0
     };

@@ -5,6 +5,7 @@ pub(super) mod changes;
 pub(super) mod directory;
 pub(super) mod member;
 pub(super) mod membership;
+pub(super) mod terms;
 
 use maud::{Markup, html};
 use mesto_booking::{

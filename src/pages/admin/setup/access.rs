@@ -118,7 +118,7 @@ pub(crate) async fn save(admin_ctx: AdminContext, form: Form) -> PageResult {
         if form.text("default_plan") == PASSES_ONLY {
             change.default_plan = Some(Some(plan_without_allowance(&admin_ctx).await?));
         }
-        let keyed = form.write();
+        let keyed = form.write_terms();
         write(|| ctx.service().change_settings(admin, &keyed, change.clone()))
             .await
             .0

@@ -100,6 +100,7 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
         let details = NewDetails {
             info: info_of(&form)?,
             answers: form.answers(),
+            exception: None,
         };
         let place = form.text("place");
         let mut parts = place.split(' ').map(str::to_owned);

@@ -2,10 +2,12 @@
 
 use axum::{extract::RawQuery, response::IntoResponse};
 use maud::{Markup, html};
-use mesto_api::{memberships::wire::usage::download, reports::wire::csv::Dialect};
-use mesto_booking::{instant::MINUTE_MS, spaces::desk_kind::DeskKind, statistics::Month};
+use mesto_api::{reports::wire::csv::Dialect, statements::wire::usage::download};
+use mesto_booking::{
+    ids::UserId, instant::MINUTE_MS, spaces::desk_kind::DeskKind, statistics::Month,
+};
 use mesto_service::{
-    Consistency, exports::Subject, memberships::usage::MemberUsage, text::PersonSearch,
+    Consistency, exports::Subject, statements::usage::MemberUsage, text::PersonSearch,
 };
 
 use crate::{
@@ -15,9 +17,8 @@ use crate::{
         imports,
         inputs::choice,
         layout::{Section, page},
-        people,
     },
-    memberships::{kind_name, month_name},
+    memberships::{kind_name, lines, month_name},
     shared::{
         calls::{all_spaces, read},
         context::PageContext,
@@ -73,10 +74,14 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
         .chain(spaces);
     let space = space.unwrap_or("");
     let pairs = [
-        ("month", usage.month.to_string()),
+        ("month", usage.statement.month.to_string()),
         ("space", space.to_owned()),
     ];
-    let title = format!("{}: {}", locale.t("usage"), month_name(locale, usage.month));
+    let title = format!(
+        "{}: {}",
+        locale.t("usage"),
+        month_name(locale, usage.statement.month)
+    );
     let search = PersonSearch::new(&params.q);
     let members = usage.members.iter();
     let members: Vec<_> = members
@@ -89,10 +94,11 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
     let main = html! {
         div.page-head {
             h1 { (title) }
+            a.button.small href={ (super::PATH) "?month=" (usage.statement.month) } { (locale.t("statement")) }
         }
         (imports::file_links(ctx, Subject::Usage, &pairs))
         form.filter method="get" action="/admin/usage" {
-            label.field { span { (locale.t("usage-month")) } input type="month" name="month" value=(usage.month) required pattern="[0-9]{4}-[0-9]{2}"; }
+            label.field { span { (locale.t("usage-month")) } input type="month" name="month" value=(usage.statement.month) required pattern="[0-9]{4}-[0-9]{2}"; }
             (choice("space", &locale.t("space"), spaces, space))
             label.field { span { (locale.t("picker-placeholder")) } input type="search" name="q" value=(params.q) autocomplete="off"; }
             button { (locale.t("show")) }
@@ -104,7 +110,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
                 thead { tr {
                     th scope="col" { (locale.t("role-member")) } th scope="col" { (locale.t("membership-plan")) }
                     @for kind in DeskKind::ALL { th scope="col" { (kind_name(locale, kind)) } }
-                    th scope="col" { (locale.t("usage-guests")) } th scope="col" { (locale.t("usage-upcoming")) }
+                    th scope="col" { (locale.t("usage-guests")) } th scope="col" { (locale.t("usage-upcoming")) } th scope="col" { (locale.t("statement-overage")) }
                 } }
                 tbody { @for member in members.iter().skip(params.offset).take(PAGE) { (row(ctx, member)) } }
             } }
@@ -127,13 +133,15 @@ fn row(ctx: &PageContext, member: &MemberUsage) -> Markup {
     html! {
         tr {
             th scope="row" {
-                @if let Some(user) = &member.user { (people::link(ctx, user)) } @else { (locale.t("usage-no-member")) }
+                @if member.id == UserId::NOBODY { (locale.t("usage-no-member")) }
+                @else { a.user-text href={ "/admin/users/" (member.id) } { (lines::name_or_erased(locale, if member.name().is_empty() { member.email() } else { member.name() })) } }
                 @if !member.name().is_empty() && member.name() != member.email() { " " span.fine { (member.email()) } }
             }
             td { (member.plan.as_ref().map_or("–", |plan| plan.as_str())) }
             @for kind in DeskKind::ALL { td { (time(used.own_minutes(kind))) } }
             td { (time(DeskKind::ALL.map(|kind| used.guest_minutes(kind)).iter().sum())) }
             td { (time(used.upcoming_minutes())) }
+            td { (lines::overage(locale, member.overage())) }
         }
     }
 }

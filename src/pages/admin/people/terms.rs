@@ -1,0 +1,117 @@
+//! The message after a change of one member's plan or team, with its Undo.
+
+use mesto_booking::accounts::account::User;
+use mesto_service::Failure;
+
+use super::{name, path, plan_name, plan_value, team_name, team_value};
+use crate::{
+    admin::context::AdminContext,
+    memberships::{month_name, new_terms},
+    shared::{calls::read, notice::Notice},
+};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Subject {
+    Plan,
+    Team,
+}
+
+fn text_of(value: Option<impl ToString>) -> String {
+    value.map(|it| it.to_string()).unwrap_or_default()
+}
+
+fn yes_or_no(is_so: bool) -> String {
+    if is_so { "yes" } else { "no" }.to_owned()
+}
+
+/// The fields that give an account its former plan or team again.
+fn undo(old: &User, new: &User) -> Vec<(&'static str, String)> {
+    let mut fields = vec![
+        ("version", new.version.to_string()),
+        new_terms::without_asking(),
+    ];
+    if old.plan != new.plan {
+        fields.push(("plan", plan_value(old)));
+    }
+    if old.team != new.team {
+        fields.push(("team", team_value(old)));
+        fields.push((
+            "manages_team",
+            yes_or_no(old.team.0.is_some_and(|it| it.is_manager)),
+        ));
+    }
+    if old.next_plan != new.next_plan {
+        let next = old.next_plan.0;
+        fields.push(("next_plan/from", text_of(next.map(|it| it.from))));
+        fields.push(("next_plan/plan", text_of(next.and_then(|it| it.plan))));
+    }
+    if old.next_team != new.next_team {
+        let next = old.next_team.0;
+        fields.push(("next_team/from", text_of(next.map(|it| it.from))));
+        fields.push(("next_team/team", text_of(next.and_then(|it| it.team))));
+        fields.push((
+            "next_team/manages_team",
+            yes_or_no(next.is_some_and(|it| it.is_manager)),
+        ));
+    }
+    fields
+}
+
+pub(crate) async fn notice(
+    admin_ctx: &AdminContext,
+    old: &User,
+    new: &User,
+    subject: Subject,
+) -> Result<Notice, Failure> {
+    let AdminContext { ctx, admin, .. } = admin_ctx;
+    let (id, value, from) = if subject == Subject::Plan {
+        let plans = read(|consistency| ctx.service().plans(admin, consistency))
+            .await?
+            .indexed
+            .value;
+        match new.next_plan.0.filter(|_| new.next_plan != old.next_plan) {
+            Some(next) => (
+                "person-next-plan",
+                plan_name(ctx, &text_of(next.plan), &plans),
+                Some(next.from),
+            ),
+            None => (
+                "person-plan",
+                plan_name(ctx, &plan_value(new), &plans),
+                None,
+            ),
+        }
+    } else {
+        let teams = read(|consistency| ctx.service().teams(admin, consistency))
+            .await?
+            .indexed
+            .value;
+        match new.next_team.0.filter(|_| new.next_team != old.next_team) {
+            Some(next) => (
+                "person-next-team",
+                team_name(ctx, next.team, &teams),
+                Some(next.from),
+            ),
+            None if new.team.0.is_some_and(|it| it.is_manager) => (
+                "person-team-manager",
+                team_name(ctx, new.team(), &teams),
+                None,
+            ),
+            None => ("person-team", team_name(ctx, new.team(), &teams), None),
+        }
+    };
+    let month = from
+        .map(|it| month_name(&ctx.locale, it))
+        .unwrap_or_default();
+    let with = [
+        ("name", name(ctx, new).into()),
+        ("value", value.into()),
+        ("month", month.into()),
+    ];
+    let notice = Notice::new(ctx.locale.t_with(id, &with));
+    Ok(if new.version == old.version {
+        notice
+    } else {
+        notice.undo(path(new), undo(old, new))
+    })
+}

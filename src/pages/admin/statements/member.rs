@@ -1,0 +1,114 @@
+//! One member's month, down to the bookings and who pays for each date.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_booking::{
+    memberships::{
+        allowance::Unit,
+        charges::{Charge, Cover, Day},
+        month::Booked,
+    },
+    spaces::calendar::LocalDate,
+};
+use mesto_service::statements::member::MemberBookings;
+
+use super::{PATH, waive};
+use crate::{
+    PageResult,
+    admin::{
+        context::AdminContext,
+        layout::{Section, page},
+        people,
+    },
+    memberships::{allowances::quantity, kind_name, lines, month_links},
+    shared::{calls::read, context::PageContext, links, locale::Locale},
+};
+
+pub(crate) async fn show(
+    admin_ctx: AdminContext,
+    Path(user): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let locale = &ctx.locale;
+    let month =
+        links::parameter(&query.unwrap_or_default(), "month").and_then(|it| it.parse().ok());
+    let found = read(|consistency| {
+        ctx.service()
+            .member_statement(admin, consistency, &user, month)
+    })
+    .await?;
+    let member @ MemberBookings {
+        user,
+        statement,
+        bookings,
+        days,
+    } = &found.indexed.value;
+    let (month, path) = (statement.month, format!("{PATH}/{}", user.id));
+    let parts = bookings
+        .iter()
+        .flat_map(|it| Booked::from(&it.details.booking).days_in(month));
+    let mut dates = Vec::from_iter(
+        parts
+            .map(|(date, _)| date)
+            .chain(days.iter().map(|day| day.date)),
+    );
+    dates.sort_unstable();
+    dates.dedup();
+    let here = links::with_query(&path, [("month", month.to_string())]);
+    let main = html! {
+        div.page-head { h1.user-text { (people::link(ctx, user)) } (month_links(locale, &path, month)) }
+        (lines::card(locale, statement, statement.entries.first()))
+        @if dates.is_empty() { p.lead { (locale.t("usage-none")) } } @else {
+            @if statement.closed_at.is_some() { p.hint { (locale.t("statement-dates-now")) } }
+            div.scroll tabindex="0" role="region" aria-label=(locale.t("admin-bookings")) { table.dense.statement {
+                thead { tr { @for id in ["date", "admin-bookings", "statement-charged"] { th scope="col" { (locale.t(id)) } } } }
+                tbody { @for date in dates { tr {
+                    th scope="row" { (locale.short_date(date)) }
+                    td { (bookings_on(ctx, member, date, &here)) }
+                    td { @for day in days.iter().filter(|day| day.date == date) { (charges(locale, day)) } }
+                } } }
+            } }
+        }
+        p { a href={ (PATH) "?month=" (month) } { (locale.t("statement")) } }
+    };
+    Ok(
+        page(ctx, Section::Statement, people::name(ctx, user), &main)
+            .at_index(found.indexed.index, found.stale)
+            .show(ctx),
+    )
+}
+
+fn bookings_on(ctx: &PageContext, member: &MemberBookings, date: LocalDate, back: &str) -> Markup {
+    let locale = &ctx.locale;
+    html! {
+        @for details in member.bookings.iter().map(|it| &it.details) {
+            @let booking = &details.booking;
+            @for (_, part) in Booked::from(booking).days_in(member.statement.month).filter(|(own, _)| *own == date) { div {
+                a href={ "/bookings/" (booking.id) } { (details.desk_label) } " " (locale.span(part, &details.time_zone))
+                @if booking.is_guest() { " " span.tag { (locale.t("guest")) } }
+                @if booking.released_at.is_some() { " " span.tag.bad { (locale.t("kind-no-show")) } }
+                @if booking.is_waived() { " " span.tag.free { (locale.t("waived")) } } @else { " " (waive::link(ctx, details, back)) }
+            } }
+        }
+    }
+}
+
+/// One day of an allowance pays for all its kinds, so they share a row.
+fn charges(locale: &Locale, day: &Day) -> Markup {
+    let is_same_day = |a: &Charge, b: &Charge| {
+        a.allowance.unit == Unit::Days && (a.allowance, a.cover) == (b.allowance, b.cover)
+    };
+    let mut all = day.charges.clone();
+    all.sort_by_key(|it| (it.allowance, it.cover, it.kind));
+    html! {
+        @for shared in all.chunk_by(is_same_day) { div {
+            @let Charge { allowance, cover, minutes, .. } = shared[0];
+            (Vec::from_iter(shared.iter().map(|it| kind_name(locale, it.kind))).join(" + ")) ": "
+            (quantity(locale, allowance.unit, if allowance.unit == Unit::Days { 1 } else { minutes })) " "
+            @if cover == Cover::Included { span.tag.free { (locale.t(&format!("allowance-of-{}", allowance.source.name()))) } }
+            @else { span.tag.bad { (locale.t("statement-overage")) } }
+            @if day.person > 0 { " " span.tag { (locale.t("guest")) } }
+        } }
+    }
+}

@@ -1,0 +1,288 @@
+//! Month's end: the statement of a month by member or by team, and closing it.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_booking::{
+    format::Added,
+    ids::TeamId,
+    settings::{RetentionChange, USUAL_INVOICE_NAMES_DAYS},
+    statements::{
+        line::{Overage, Payer},
+        used::Used,
+    },
+    statistics::Month,
+    text::Name,
+};
+use mesto_service::{
+    Consistency, Failure,
+    collation::sort_by_name,
+    exports::Subject,
+    settings::SettingsChange,
+    statements::read::{Entry, Statement},
+    text::PersonSearch,
+};
+
+use super::PATH;
+use crate::{
+    PageError, PageResult,
+    admin::{
+        context::AdminContext,
+        imports,
+        layout::{Section, page},
+    },
+    memberships::{booked_kinds, lines, month_links, month_name},
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        ignored_parameters::IgnoredParams,
+        links,
+        locale::Locale,
+        notice::Notice,
+        table::pager,
+    },
+};
+
+const PAGE: usize = 100;
+
+pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> PageResult {
+    let AdminContext { ctx, admin, .. } = &admin_ctx;
+    let (service, locale, query) = (ctx.service(), &ctx.locale, query.unwrap_or_default());
+    let value = |name| links::parameter(&query, name).unwrap_or_default();
+    let mut ignored = IgnoredParams::default();
+    let month = ignored.known("usage-month", &value("month"), value("month").parse().ok());
+    let team: Option<TeamId> = ignored.known("team", &value("team"), value("team").parse().ok());
+    let (by_team, offset) = (
+        value("by") == "team",
+        value("offset").parse::<u32>().map_or(0, |it| it as usize),
+    );
+    let typed: String = value("q").chars().take(PersonSearch::MAX_CHARS).collect();
+    let found = read(|consistency| service.statement(admin, consistency, month)).await?;
+    let (statement, search) = (&found.indexed.value, PersonSearch::new(&typed));
+    let month = statement.month;
+    let settings = service.settings(admin, Consistency::LOCAL).await?.value;
+    let offers_names = settings.invoice_names_days.0.is_none() && service.has_statements();
+    let waiting = service
+        .month_to_close(admin)
+        .await?
+        .filter(|it| *it < month);
+
+    let is_found = |it: &&Entry| {
+        let is_of_team = |team| it.is_of_team(team) || it.figures.payer == Payer::Team(team);
+        search.matches(&[it.name(), it.email()]) && team.is_none_or(is_of_team)
+    };
+    let rows = if by_team {
+        sorted(statement.teams().filter(is_found))
+    } else {
+        sorted(statement.members().filter(is_found))
+    };
+    let customers = sorted(
+        statement
+            .customers()
+            .filter(is_found)
+            .filter(|it| !it.figures.used.is_empty()),
+    );
+    let filters = [
+        ("by", value("by")),
+        ("team", team.map(|it| it.to_string()).unwrap_or_default()),
+    ];
+    let url = links::with_given(
+        PATH,
+        [("month", month.to_string()), ("q", typed.clone())]
+            .into_iter()
+            .chain(filters.clone()),
+    );
+    let named = statement
+        .teams()
+        .find(|it| Some(it.figures.payer) == team.map(Payer::Team));
+    let title = format!("{}: {}", locale.t("statement"), month_name(locale, month));
+    let main = html! {
+        div.page-head {
+            h1 { (title) @if let Some(team) = named { " " small.user-text { (team.name()) } } " " (lines::closed_tag(locale, statement)) }
+            (month_links(locale, &url, month))
+        }
+        form.filter.compact method="get" action=(PATH) data-updates="results" {
+            nav.tabs aria-label=(locale.t("statement")) {
+                a href=(path_of(month)) aria-current=[(!by_team && team.is_none()).then_some("true")] { (locale.t("statement-by-member")) }
+                a href={ (path_of(month)) "&by=team" } aria-current=[by_team.then_some("true")] { (locale.t("statement-by-team")) }
+            }
+            label.field.search { span { (locale.t("picker-placeholder")) } input type="search" name="q" value=(typed) autocomplete="off"; }
+            label.field { span { (locale.t("usage-month")) } input type="month" name="month" value=(month) required pattern="[0-9]{4}-[0-9]{2}"; }
+            @for (name, value) in filters.iter().filter(|(_, value)| !value.is_empty()) { input type="hidden" name=(name) value=(value); }
+            button.show { (locale.t("show")) }
+        }
+        div #results {
+            (ignored.show(locale))
+            @if offers_names { (names_offer(ctx)) }
+            (status(ctx, statement, waiting))
+            (imports::file_links(ctx, Subject::Statement, &[("month", month.to_string())]))
+            @if let Some(team) = named { div.banner { div { (lines::own(locale, &team.figures.lines)) } (lines::overage(locale, Overage::of(&team.figures.lines))) } }
+            @if offset == 0 { (lines::corrections(locale, statement.entries.iter().filter(is_found), |it| payer(locale, month, it))) }
+            @if rows.is_empty() { p.lead { (locale.t("empty-filtered")) } } @else {
+                (table(locale, &title, statement, &rows, offset))
+                (pager(ctx, &url, offset, PAGE, rows.len()))
+            }
+            @if offset == 0 && !by_team && !customers.is_empty() { (customer_table(locale, month, &customers)) }
+        }
+    };
+    Ok(page(ctx, Section::Statement, locale.t("statement"), &main)
+        .at_index(found.indexed.index, found.stale)
+        .show(ctx))
+}
+
+fn path_of(month: Month) -> String {
+    links::with_query(PATH, [("month", month.to_string())])
+}
+
+/// Those with overage first, and the rest by name.
+fn sorted<'a>(entries: impl Iterator<Item = &'a Entry>) -> Vec<&'a Entry> {
+    let mut all = Vec::from_iter(entries);
+    sort_by_name(&mut all, |it| it.name());
+    all.sort_by_key(|it| Overage::of(&it.figures.lines).is_none());
+    all
+}
+
+/// Whether the month is closed, and the form that closes it.
+fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> Markup {
+    let locale = &ctx.locale;
+    let with_month = |id, month| locale.t_with(id, &[("month", month_name(locale, month).into())]);
+    html! {
+        @if statement.closed_at.is_some() { p.hint { (locale.t("statement-closed-why")) } }
+        @else if !statement.has_ended {
+            p.hint { (locale.t("statement-hint")) @if let Some(month) = waiting { " " a href=(path_of(month)) { (with_month("statement-waits", month)) } } }
+        } @else if ctx.service().has_statements() {
+            details.card #close {
+                summary { (with_month("statement-close", statement.month)) "…" }
+                form.stack method="post" action={ "/admin/statements/" (statement.month) "/close" } data-send {
+                    (ctx.hidden_fields())
+                    p { (locale.t("statement-close-why")) }
+                    button.main { (with_month("statement-close", statement.month)) }
+                }
+            }
+        }
+    }
+}
+
+/// For an upgraded cluster, whose owner has not chosen yet.
+fn names_offer(ctx: &PageContext) -> Markup {
+    let (locale, days) = (&ctx.locale, [("days", USUAL_INVOICE_NAMES_DAYS.into())]);
+    html! {
+        form.banner #names-offer method="post" action=(PATH) data-send {
+            (ctx.hidden_fields())
+            p { (locale.t("statement-names-offer")) }
+            button.small name="invoice_names_days" value=(USUAL_INVOICE_NAMES_DAYS) { (locale.t_with("statement-names-keep", &days)) }
+            button.small name="invoice_names_days" value="0" { (locale.t("statement-names-decline")) }
+        }
+    }
+}
+
+fn payer(locale: &Locale, month: Month, entry: &Entry) -> Markup {
+    let name = lines::name_or_erased(locale, entry.name());
+    html! {
+        @match entry.figures.payer {
+            Payer::Team(id) => a.user-text href={ (path_of(month)) "&team=" (id) } { (name) },
+            Payer::Member(id) => a.user-text href={ (PATH) "/" (id) "?month=" (month) } { (name) },
+            Payer::Customer(_) => span.user-text { (name) },
+        }
+    }
+}
+
+/// The rows are all members, or all teams.
+fn table(
+    locale: &Locale,
+    title: &str,
+    statement: &Statement,
+    rows: &[&Entry],
+    offset: usize,
+) -> Markup {
+    let teams = statement.members_by_team();
+    let nobody = (0, Used::default());
+    let of_team = |entry: &Entry| match entry.figures.payer {
+        Payer::Team(id) => Some(teams.get(&id).unwrap_or(&nobody)),
+        _ => None,
+    };
+    let used = |entry: &Entry| {
+        of_team(entry)
+            .map_or(&entry.figures.used, |(_, used)| used)
+            .clone()
+    };
+    let mut total = Used::default();
+    rows.iter().for_each(|it| total.absorb(&used(it)));
+    let overage = Overage::of(rows.iter().flat_map(|it| &it.figures.lines));
+    let headings = if of_team(rows[0]).is_some() {
+        ["team", "team-members"]
+    } else {
+        ["role-member", "statement-terms"]
+    };
+    html! {
+        div.scroll tabindex="0" role="region" aria-label=(title) { table.dense.statement {
+            thead { tr { @for id in headings.into_iter().chain(["statement-overage", "statement-use", "statement-booked"]) { th scope="col" { (locale.t(id)) } } } }
+            tbody {
+                tr.total { th scope="row" { (locale.t("statement-total")) " (" (rows.len()) ")" } td {} td { (lines::overage(locale, overage)) } td {} td { (booked_kinds(locale, &total)) } }
+                @for entry in rows.iter().skip(offset).take(PAGE) { tr id=(entry.figures.payer) {
+                    @let figures = &entry.figures;
+                    th scope="row" { (payer(locale, statement.month, entry)) }
+                    @if let Some((members, _)) = of_team(entry) { td { (members) } } @else {
+                        @let names = figures.plan.iter().chain(figures.team.iter().map(|(_, name)| name));
+                        td.user-text { (Vec::from_iter(names.map(Name::as_str)).join(" · ")) }
+                    }
+                    td { (lines::overage(locale, Overage::of(&figures.lines))) }
+                    td { (lines::own(locale, &figures.lines)) }
+                    td { (booked_kinds(locale, &used(entry))) }
+                } }
+            }
+        } }
+    }
+}
+
+fn customer_table(locale: &Locale, month: Month, customers: &[&Entry]) -> Markup {
+    let title = locale.t("statement-customers");
+    html! {
+        section #customers {
+            h2 { (title) }
+            div.scroll tabindex="0" role="region" aria-label=(title) { table.dense.statement {
+                thead { tr { @for id in ["statement-payer", "email", "statement-booked"] { th scope="col" { (locale.t(id)) } } } }
+                tbody { @for entry in customers { tr id=(entry.figures.payer) {
+                    th scope="row" { (payer(locale, month, entry)) }
+                    td.user-text { (entry.email()) }
+                    td { (lines::own(locale, &entry.figures.lines)) }
+                } } }
+            } }
+        }
+    }
+}
+
+pub(crate) async fn close(
+    admin_ctx: AdminContext,
+    Path(month): Path<String>,
+    form: Form,
+) -> PageResult {
+    let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write());
+    let month: Month = month.parse().map_err(|_| Failure::NotFound("month"))?;
+    let closed = write(|| ctx.service().close_month(admin, &keyed, month))
+        .await
+        .0;
+    closed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    let text = ctx.locale.t_with(
+        "statement-was-closed",
+        &[("month", month_name(&ctx.locale, month).into())],
+    );
+    Ok(Notice::new(text).at(ctx, &path_of(month), ""))
+}
+
+/// Takes the answer to [`names_offer`].
+pub(crate) async fn keep_names(admin_ctx: AdminContext, form: Form) -> PageResult {
+    let (AdminContext { ctx, admin, .. }, keyed) = (&admin_ctx, form.write());
+    let change = SettingsChange {
+        retention: RetentionChange {
+            invoice_names_days: Added(form.text("invoice_names_days").parse().ok()),
+            ..RetentionChange::default()
+        },
+        ..SettingsChange::default()
+    };
+    let saved = write(|| ctx.service().change_settings(admin, &keyed, change.clone()))
+        .await
+        .0;
+    saved.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    Ok(Notice::new(ctx.locale.t("statement-names-saved")).back(ctx, PATH, ""))
+}

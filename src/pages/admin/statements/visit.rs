@@ -1,0 +1,204 @@
+//! The form with which staff record a visit that was not booked.
+
+use axum::extract::{Path, RawQuery};
+use maud::html;
+use mesto_api::problem::Problem;
+use mesto_booking::{Instant, spaces::calendar::LocalDate, text::TimeZoneName};
+use mesto_service::{
+    Consistency, Failure,
+    bookings::booking::{NewBooking, NewDetails, StaffException},
+    spaces::local_time,
+};
+
+use crate::{
+    PageResult,
+    admin::{
+        blocks::place,
+        book_for::picked,
+        context::StaffContext,
+        form_problem,
+        inputs::{FormField, choice, error_summary},
+        layout::{Section, page},
+        today,
+        undo::{self, Action},
+    },
+    bookings::guests::info_of,
+    shared::{
+        calls::{read, write},
+        form::Form,
+        links,
+        picker::{self, Picker},
+    },
+};
+
+const GUEST_NAME: &str = "guest/name";
+
+pub(crate) async fn form(
+    staff_ctx: StaffContext,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    let query = query.unwrap_or_default();
+    let value = |name: &str| match links::parameter(&query, name) {
+        Some(user) if name == "user" => picker::in_query(&user),
+        value => value.unwrap_or_default(),
+    };
+    show(&staff_ctx, &space, &value, None).await
+}
+
+async fn show(
+    staff_ctx: &StaffContext,
+    space: &str,
+    value: &(dyn Fn(&str) -> String + Sync),
+    problem: Option<&Problem>,
+) -> PageResult {
+    let StaffContext { ctx, caller, .. } = staff_ctx;
+    let read = read(|consistency| ctx.service().today(caller, consistency, space, None)).await?;
+    let (today, locale) = (&read.indexed.value, &ctx.locale);
+    let desks = today.halls.iter().flat_map(|(hall, desks)| {
+        desks.iter().map(|it| {
+            (
+                it.desk.id.to_string(),
+                format!("{} · {}", it.desk.label, hall.name),
+            )
+        })
+    });
+    let field = |name, label, kind, usual: String| {
+        let value = Some(value(name))
+            .filter(|it| !it.is_empty())
+            .unwrap_or(usual);
+        FormField {
+            name,
+            label: locale.t(label),
+            kind,
+            value,
+            hint: None,
+            required: true,
+        }
+        .show(ctx, problem)
+    };
+    let guest = |name, label, kind| {
+        FormField {
+            name,
+            label: locale.t(label),
+            kind,
+            value: value(name),
+            hint: None,
+            required: false,
+        }
+        .show(ctx, problem)
+    };
+    let (title, details) = (locale.t("visit"), &today.space.details);
+    let main = html! {
+        div.page-head { h1 { (title) " " small { (place(staff_ctx, details)) } } }
+        form.card.stack.book-for method="post" action={ "/admin/spaces/" (details.slug) "/visit" } data-send {
+            (ctx.hidden_fields())
+            p.hint { (locale.t("visit-why")) }
+            (error_summary(ctx, problem))
+            (Picker { name: "user", label: locale.t("who"), value: &value("user"), required: false }.show(ctx, problem))
+            details open[!value(GUEST_NAME).is_empty()] {
+                summary { (locale.t("visit-of-guest")) }
+                div.columns { (guest(GUEST_NAME, "guest-name", "text")) (guest("guest/email", "guest-email", "email")) }
+            }
+            (choice("desk", &locale.t("desk"), desks, &value("desk")))
+            div.columns {
+                (field("date", "date", "date", today.date.to_string()))
+                (field("starts_at", "visit-from", "time", String::new()))
+                (field("ends_at", "visit-until", "time", String::new()))
+            }
+            button.main { (locale.t("visit-record")) }
+        }
+    };
+    let status = problem.map(|problem| problem.code().status());
+    let page = page(ctx, Section::Bookings, title, &main).at_index(read.indexed.index, read.stale);
+    Ok(page.status(status.unwrap_or_default()).show(ctx))
+}
+
+/// The time of day in a field, on a date.
+fn moment(
+    form: &Form,
+    name: &str,
+    date: LocalDate,
+    zone: &TimeZoneName,
+) -> Result<Instant, Failure> {
+    let found = local_time::instant_at(date, &form.text(name), zone);
+    found.ok_or_else(|| {
+        Failure::field(
+            &format!("/{name}"),
+            "malformed",
+            "it must be a time of day, such as 09:30",
+        )
+    })
+}
+
+pub(crate) async fn record(
+    staff_ctx: StaffContext,
+    Path(space): Path<String>,
+    form: Form,
+) -> PageResult {
+    let StaffContext { ctx, caller, .. } = &staff_ctx;
+    let recorded = async {
+        let today = ctx
+            .service()
+            .today(caller, Consistency::LOCAL, &space, None)
+            .await?
+            .value;
+        let zone = &today.space.details.time_zone;
+        let date = form.text("date").parse();
+        let date: LocalDate = date.map_err(|_| {
+            Failure::field(
+                "/date",
+                "malformed",
+                "it must be a date, such as 2027-03-01",
+            )
+        })?;
+        let starts_at = moment(&form, "starts_at", date, zone)?;
+        let mut ends_at = moment(&form, "ends_at", date, zone)?;
+        // The field has no 24:00.
+        if form.text("ends_at").starts_with("00:00") {
+            ends_at = moment(&form, "ends_at", date.plus_days(1).unwrap_or(date), zone)?;
+        }
+        let has_guest = form.optional(GUEST_NAME).is_some();
+        let user = match form.optional("user") {
+            None if has_guest => ctx.service().no_host(),
+            _ => Some(picked(&staff_ctx, &space, &form, "user").await?),
+        };
+        let desk = form
+            .text("desk")
+            .parse()
+            .map_err(|_| Failure::NotFound("desk"))?;
+        let wanted = NewBooking {
+            user,
+            desk,
+            starts_at,
+            ends_at: Some(ends_at),
+        };
+        let details = NewDetails {
+            info: has_guest
+                .then(|| info_of(&form))
+                .transpose()?
+                .unwrap_or_default(),
+            answers: form.answers(),
+            exception: Some(StaffException::Visit),
+        };
+        let keyed = form.write();
+        let booked = write(|| {
+            ctx.service()
+                .book(caller, &keyed, form.channel(), wanted, &details)
+        })
+        .await
+        .0?;
+        let day = links::with_query(
+            today::PATH,
+            [("space", space.clone()), ("date", date.to_string())],
+        );
+        Ok(undo::notice(&staff_ctx, Action::Book, booked.value)?.at(ctx, &day, ""))
+    };
+    match recorded.await {
+        Ok(response) => Ok(response),
+        Err(failure) => {
+            let problem = form_problem(failure, ctx, &form)?;
+            show(&staff_ctx, &space, &|name| form.text(name), Some(&problem)).await
+        }
+    }
+}

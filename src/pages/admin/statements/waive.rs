@@ -1,0 +1,167 @@
+//! The page on which staff waive a booking or a no-show, and the button that takes that back.
+
+use axum::extract::{Path, RawQuery};
+use maud::{Markup, html};
+use mesto_api::{problem::Problem, statements::wire::statement::WaiveRequest};
+use mesto_booking::query::BookingDetails;
+use mesto_service::bookings::booking_list::Listed;
+
+use crate::{
+    PageError, PageResult,
+    admin::{
+        bookings::who,
+        cancel::return_page,
+        context::StaffContext,
+        form_problem,
+        inputs::{FormField, error_summary},
+        layout::{Section, page},
+        undo,
+    },
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        links,
+    },
+    spaces::booking_id,
+};
+
+/// For staff: the link to the page, which leads `back` afterwards. Empty for a booking that cannot be waived.
+pub(crate) fn link(ctx: &PageContext, details: &BookingDetails, back: &str) -> Markup {
+    let (booking, word) = (&details.booking, ctx.locale.t("waive"));
+    let has_payer = !booking.is_anonymous() || booking.is_guest();
+    let may =
+        ctx.caller().is_some_and(|it| it.manages(booking.space)) && ctx.service().has_statements();
+    let href = links::with_query(
+        &format!("/admin/bookings/{}/waive", booking.id),
+        [("back", back.to_owned())],
+    );
+    html! {
+        @if may && has_payer && booking.cancelled_at.is_none() && !booking.is_pending() {
+            a href=(href) aria-label={ (word) ": " (details.desk_label) ", " (ctx.interval(booking.interval, &details.time_zone)) } { (word) "…" }
+        }
+    }
+}
+
+/// The part of a booking's page that says that it is waived, or offers that to staff.
+pub(crate) fn on_booking_page(ctx: &PageContext, details: &BookingDetails) -> Markup {
+    let (locale, booking) = (&ctx.locale, &details.booking);
+    let is_staff = ctx.caller().is_some_and(|it| it.manages(booking.space));
+    html! {
+        @if booking.is_waived() {
+            p #waived { span.tag.free { (locale.t("waived")) } @if let Some(reason) = &details.waiver_reason { " " span.user-text { (reason) } } }
+            @if is_staff && booking.cancelled_at.is_none() {
+                form method="post" action={ "/admin/bookings/" (booking.id) "/waive/delete" } data-send { (ctx.hidden_fields()) button.small { (locale.t("waive-remove")) } }
+            }
+        } @else if is_staff { p { (link(ctx, details, &format!("/bookings/{}", booking.id))) } }
+    }
+}
+
+pub(crate) async fn ask(
+    staff_ctx: StaffContext,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    let back = links::parameter(&query.unwrap_or_default(), "back");
+    question(&staff_ctx, &id, &back.unwrap_or_default(), None).await
+}
+
+async fn question(
+    staff_ctx: &StaffContext,
+    id: &str,
+    back: &str,
+    sent: Option<(&Form, &Problem)>,
+) -> PageResult {
+    let StaffContext { ctx, caller, .. } = staff_ctx;
+    let (service, locale, id) = (ctx.service(), &ctx.locale, booking_id(id)?);
+    let read = read(|consistency| service.booking(caller, consistency, id)).await?;
+    let user = service.whose(caller, &read.indexed.value.details.booking)?;
+    let listed = Listed {
+        shown: read.indexed.value,
+        user,
+    };
+    let (details, problem) = (&listed.shown.details, sent.map(|(_, problem)| problem));
+    let reason = FormField {
+        name: "reason",
+        label: locale.t("reason"),
+        kind: "text",
+        value: sent
+            .map(|(form, _)| form.text("reason"))
+            .unwrap_or_default(),
+        hint: Some(locale.t("waive-reason-hint")),
+        required: true,
+    };
+    let main = html! {
+        section.narrow {
+            h1 { (locale.t("waive-question")) }
+            p { (locale.t("waive-why")) }
+            dl.facts {
+                dt { (locale.t("today-who")) } dd { (who(ctx, &listed)) }
+                dt { (locale.t("desk")) } dd { (details.desk_label) }
+                dt { (locale.t("when")) } dd { (ctx.interval(details.booking.interval, &details.time_zone)) }
+            }
+            (error_summary(ctx, problem))
+            form.stack method="post" action={ "/admin/bookings/" (id) "/waive" } data-send {
+                (ctx.hidden_fields())
+                input type="hidden" name="back" value=(return_page(back));
+                (reason.show(ctx, problem))
+                button.main { (locale.t("waive")) }
+            }
+            p { a href=(return_page(back)) { (locale.t("back")) } }
+        }
+    };
+    let status = problem.map(|problem| problem.code().status());
+    let page = page(ctx, Section::Bookings, locale.t("waive-question"), &main)
+        .at_index(read.indexed.index, read.stale);
+    Ok(page.status(status.unwrap_or_default()).show(ctx))
+}
+
+pub(crate) async fn submit(
+    staff_ctx: StaffContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
+    let (booking, keyed, back) = (booking_id(&id)?, form.write(), form.text("back"));
+    let waived = async {
+        let reason = WaiveRequest {
+            reason: form.text("reason"),
+        }
+        .parse()?;
+        write(|| ctx.service().waive(staff, &keyed, booking, reason.clone()))
+            .await
+            .0
+    };
+    match waived.await {
+        Ok(waived) => {
+            let notice = undo::message(&staff_ctx, "notice-waived", waived.value)?;
+            Ok(notice
+                .undo(format!("/admin/bookings/{booking}/waive/delete"), [])
+                .at(ctx, return_page(&back), ""))
+        }
+        Err(failure) => {
+            let problem = form_problem(failure, ctx, &form)?;
+            question(&staff_ctx, &id, &back, Some((&form, &problem))).await
+        }
+    }
+}
+
+pub(crate) async fn remove(
+    staff_ctx: StaffContext,
+    Path(id): Path<String>,
+    form: Form,
+) -> PageResult {
+    let StaffContext { ctx, staff, .. } = &staff_ctx;
+    let (booking, keyed) = (booking_id(&id)?, form.write());
+    let removed = write(|| ctx.service().remove_waiver(staff, &keyed, booking))
+        .await
+        .0;
+    let removed = removed.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+    Ok(
+        undo::message(&staff_ctx, "notice-waiver-removed", removed.value)?.back(
+            ctx,
+            &format!("/bookings/{booking}"),
+            "",
+        ),
+    )
+}

@@ -1,0 +1,167 @@
+//! The lines of a statement in words, for the owner, a team's manager and a member.
+
+use maud::{Markup, html};
+use mesto_booking::{
+    memberships::allowance::Unit,
+    spaces::calendar::LocalDate,
+    statements::line::{Item, Line, Overage},
+};
+use mesto_service::statements::read::{Entry, Statement};
+
+use super::{
+    allowances::{kinds, quantity},
+    month_name,
+};
+use crate::shared::{context::PageContext, locale::Locale};
+
+pub(crate) fn name_or_erased(locale: &Locale, name: &str) -> String {
+    if name.is_empty() {
+        locale.t("guest-erased")
+    } else {
+        name.to_owned()
+    }
+}
+
+/// The sentence of a form that deletes an account, if the statement keeps names.
+pub(crate) fn names_kept(ctx: &PageContext) -> Markup {
+    let days = ctx.service().invoice_names_days();
+    html! { @if days > 0 { " " (ctx.locale.t_with("erase-names-kept", &[("days", days.into())])) } }
+}
+
+pub(crate) fn overage(locale: &Locale, overage: Overage) -> Markup {
+    let parts = [(Unit::Days, overage.days), (Unit::Hours, overage.minutes)];
+    html! { @for (unit, over) in parts.into_iter().filter(|(_, over)| *over > 0) { span.tag.bad { "+" (quantity(locale, unit, over)) } " " } }
+}
+
+fn amount(locale: &Locale, line: &Line, of: i64) -> String {
+    quantity(locale, line.unit.unwrap_or(Unit::Days), of.unsigned_abs())
+}
+
+fn limit(locale: &Locale, line: &Line) -> String {
+    line.included.map_or_else(
+        || locale.t("allowance-no-limit"),
+        |it| amount(locale, line, it),
+    )
+}
+
+/// What a line is for, such as "Rooms (team)".
+fn subject(locale: &Locale, line: &Line) -> String {
+    let (kinds, note) = (
+        kinds(locale, line.kinds),
+        line.note.clone().unwrap_or_default(),
+    );
+    let named = |what: String| {
+        line.note
+            .iter()
+            .fold(what, |what, name| format!("{what}, {name}"))
+    };
+    let of = |id| format!("{kinds} ({})", named(locale.t(id)));
+    match line.item {
+        Item::Team => locale.t("team"),
+        Item::Plan => format!("{}: {note}", locale.t("membership-plan")),
+        Item::AssignedDesk(_) => format!("{}: {note}", locale.t("person-desk")),
+        Item::PassGiven(_) => {
+            let pass = named(format!("{kinds}: {}", limit(locale, line)));
+            let id = if line.used < 0 {
+                "statement-pass-taken-back"
+            } else {
+                "statement-pass-given"
+            };
+            locale.t_with(id, &[("pass", pass.into())])
+        }
+        Item::TeamAllowance | Item::PlanAllowance | Item::OutsideGuest => kinds,
+        Item::TeamShare(_) => of("allowance-of-team"),
+        Item::PassUsed(_) => of("allowance-of-pass"),
+        Item::Unlimited => of("allowance-no-limit"),
+        Item::Guests => of("usage-guests"),
+    }
+}
+
+fn dates(locale: &Locale, line: &Line) -> Markup {
+    let date = |id, date: Option<LocalDate>| {
+        date.map(|it| locale.t_with(id, &[("date", locale.short_date(it).into())]))
+    };
+    let not_counted =
+        (line.item == Item::Plan && line.used == 0).then(|| locale.t("statement-former-plan"));
+    let all = [
+        date("statement-from", line.from),
+        date("pass-until", line.until),
+        not_counted,
+    ];
+    let all = Vec::from_iter(all.into_iter().flatten());
+    html! { @if !all.is_empty() { " " span.fine { (all.join(", ")) } } }
+}
+
+/// The lines of the month itself, such as "Desks: 8 days / 10 days". A plan or a team has one only for its dates.
+pub(crate) fn own(locale: &Locale, lines: &[Line]) -> Markup {
+    let is_shown = |it: &&Line| {
+        it.corrects.is_none()
+            && (!matches!(it.item, Item::Plan | Item::Team) || it.from.or(it.until).is_some())
+    };
+    html! {
+        @for line in lines.iter().filter(is_shown) { div.user-text data-item=(line.item.name()) {
+            (subject(locale, line))
+            @if line.unit.is_some() && !matches!(line.item, Item::PassGiven(_)) { ": " (amount(locale, line, line.used)) }
+            @if matches!(line.item, Item::PlanAllowance | Item::TeamAllowance) { " / " (limit(locale, line)) }
+            (dates(locale, line))
+        } }
+    }
+}
+
+/// The corrections of closed months that are to be invoiced.
+pub(crate) fn corrections<'a>(
+    locale: &Locale,
+    entries: impl Iterator<Item = &'a Entry>,
+    payer: impl Fn(&Entry) -> Markup,
+) -> Markup {
+    let of_entry = |entry: &'a Entry| {
+        entry
+            .figures
+            .invoiced()
+            .filter_map(move |line| Some((entry, line.corrects?, line)))
+    };
+    let all = Vec::from_iter(entries.flat_map(of_entry));
+    let signed = |line: &Line, by: i64| match by {
+        _ if by == 0 || matches!(line.item, Item::PassGiven(_)) => "–".to_owned(),
+        ..0 => format!("−{}", amount(locale, line, by)),
+        _ => format!("+{}", amount(locale, line, by)),
+    };
+    let title = locale.t("statement-corrections");
+    html! {
+        @if !all.is_empty() { section #corrections {
+            h2 { (title) }
+            div.scroll tabindex="0" role="region" aria-label=(title) { table.dense.statement {
+                thead { tr { @for id in ["statement-payer", "usage-month", "statement-item", "statement-used", "statement-overage"] { th scope="col" { (locale.t(id)) } } } }
+                tbody { @for (entry, month, line) in all { tr {
+                    th scope="row" { (payer(entry)) }
+                    td { (month_name(locale, month)) }
+                    td.user-text { (subject(locale, line)) }
+                    td { (signed(line, line.used)) }
+                    td { (signed(line, line.overage)) }
+                } } }
+            } }
+        } }
+    }
+}
+
+pub(crate) fn closed_tag(locale: &Locale, statement: &Statement) -> Markup {
+    html! { @if statement.closed_at.is_some() { span.tag #closed { (locale.t("statement-closed")) } } }
+}
+
+/// One payer's part of a statement, with its corrections.
+pub(crate) fn card(locale: &Locale, statement: &Statement, entry: Option<&Entry>) -> Markup {
+    html! {
+        section.card.stack #statement {
+            h2 { (locale.t("statement-own")) ": " (month_name(locale, statement.month)) " " (closed_tag(locale, statement)) }
+            @if let Some(Entry { figures, .. }) = entry.filter(|it| !it.figures.lines.is_empty()) {
+                div {
+                    @if let Some(plan) = &figures.plan { p.user-text { strong { (plan) } } }
+                    (own(locale, &figures.lines))
+                    @let over = Overage::of(&figures.lines);
+                    @if !over.is_none() { p { (locale.t("statement-overage")) ": " (overage(locale, over)) } }
+                }
+            } @else { p { (locale.t("statement-nothing")) } }
+        }
+        (corrections(locale, entry.into_iter(), |it| html! { span.user-text { (name_or_erased(locale, it.name())) } }))
+    }
+}

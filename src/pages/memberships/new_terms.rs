@@ -1,0 +1,72 @@
+//! The choice of the month in which a new plan or team begins, and the warning of what it does to days that are over.
+
+use axum::{body::Body, http::Response};
+use maud::{Markup, html};
+use mesto_service::memberships::new_terms::{Effects, Past};
+
+use super::{allowances::quantity, month_name};
+use crate::shared::{
+    context::PageContext,
+    form::{Form, NEXT_MONTH, TERMS_FROM, THIS_MONTH},
+    layout::{NavItem, Page},
+    locale::Locale,
+};
+
+/// The field of a form that changes a plan or a team. "This month" asks again if that changes days that are over.
+pub(crate) fn choice(ctx: &PageContext, sent: Option<&Form>) -> Markup {
+    let is_next = sent.is_some_and(|it| it.text(TERMS_FROM) == NEXT_MONTH);
+    html! {
+        @if ctx.service().has_statements() {
+            label.field { span { (ctx.locale.t("terms-from")) } select name=(TERMS_FROM) {
+                option value="" { (ctx.locale.t("terms-this-month")) }
+                option value=(NEXT_MONTH) selected[is_next] { (ctx.locale.t("terms-next-month")) }
+            } }
+        }
+    }
+}
+
+/// The field of an Undo, which asks nothing.
+pub(crate) fn without_asking() -> (&'static str, String) {
+    (TERMS_FROM, THIS_MONTH.to_owned())
+}
+
+fn past(locale: &Locale, past: &Past, other: &Past) -> Markup {
+    html! {
+        @if past.plan != other.plan { div.user-text { strong { (past.plan.clone().unwrap_or_else(|| locale.t("membership-no-plan"))) } } }
+        @for ((source, unit, is_overage), amount) in &past.charges { div {
+            @let source = locale.t(&format!("allowance-of-{}", source.name()));
+            (quantity(locale, *unit, *amount)) " "
+            @if *is_overage { span.tag.bad { (locale.t("statement-overage")) " (" (source) ")" } } @else { span.tag.free { (source) } }
+        } }
+        @if past.charges.is_empty() && !other.charges.is_empty() { div { (locale.t("terms-not-charged")) } }
+    }
+}
+
+/// The page that asks first, and then sends the form again.
+pub(crate) fn warning(ctx: &PageContext, form: &Form, effects: &Effects) -> Response<Body> {
+    let (locale, title) = (&ctx.locale, ctx.locale.t("terms-title"));
+    let with_month = |id, month| locale.t_with(id, &[("month", month_name(locale, month).into())]);
+    let main = html! {
+        section.narrow #new-terms {
+            h1 { (title) }
+            p { (with_month("terms-why", effects.month)) }
+            @if !effects.members.is_empty() { div.scroll tabindex="0" role="region" aria-label=(title) { table.dense {
+                thead { tr { @for id in ["role-member", "terms-before", "terms-after"] { th scope="col" { (locale.t(id)) } } } }
+                tbody { @for it in &effects.members { tr {
+                    th.user-text scope="row" { (it.user.name()) }
+                    td { (past(locale, &it.before, &it.after)) }
+                    td { (past(locale, &it.after, &it.before)) }
+                } } }
+            } } }
+            @if effects.has_more { p { (locale.t("terms-more")) } }
+            form.actions method="post" action=(form.path()) data-send {
+                input type="hidden" name="form" value=(ctx.csrf_token());
+                @for (name, value) in form.pairs().filter(|(name, _)| *name != TERMS_FROM) { input type="hidden" name=(name) value=(value); }
+                @if ctx.service().has_statements() { button.main name=(TERMS_FROM) value=(NEXT_MONTH) { (with_month("terms-begin-next", effects.month.next())) } }
+                button name=(TERMS_FROM) value=(THIS_MONTH) { (with_month("terms-begin-this", effects.month)) }
+                a.button data-back hidden href=(ctx.back()) { (locale.t("back")) }
+            }
+        }
+    };
+    Page::new(title, NavItem::Bookings, main).show(ctx)
+}
