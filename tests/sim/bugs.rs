@@ -227,6 +227,7 @@ impl App for BadApp {
                     let command = Command::Noop;
                     Envelope {
                         month: Default::default(),
+                        timing: Default::default(),
                         command,
                         ..envelope
                     }

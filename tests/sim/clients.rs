@@ -24,6 +24,7 @@ mod rotation;
 pub(crate) mod rules;
 mod sso;
 pub(crate) mod state;
+mod statements;
 mod teams;
 mod tour;
 mod waitlist;

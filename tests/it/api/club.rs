@@ -304,7 +304,7 @@ impl Club {
         self.app.service.fire_due_timers().await;
     }
 
-    /// The lines of the statement's CSV file, without its header.
+    /// The lines of the statement's CSV file, from `team` to `overage`.
     pub(crate) async fn statement(&self, month: &str) -> Vec<String> {
         let call = get(&format!(
             "/api/v1/admin/exports/statement?month=2026-{month}"
@@ -313,9 +313,9 @@ impl Club {
         let file = self.app.send(call).await;
         assert_eq!(file.status, 200, "{file:?}");
         let without_month = |line: &str| {
-            line.split_once(',')
-                .expect("cells")
-                .1
+            let cells = Vec::from_iter(line.split(','));
+            cells[1..cells.len() - 5]
+                .join(",")
                 .replace("@example.com", "")
         };
         file.text.lines().skip(1).map(without_month).collect()

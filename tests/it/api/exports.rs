@@ -85,7 +85,7 @@ async fn exports_have_names_local_times_and_no_formulas() {
     assert_eq!(rows("bookings?until=2026-03-20").await.len(), 1);
     assert_eq!(
         rows("usage?month=2026-10").await,
-        [format!("'2026-10,{anna},,0,0,0,0,0,0,120")]
+        [format!("2026-10,{anna},,0,0,0,0,0,0,120")]
     );
     assert!(export("usage?format=xlsx").await.text.starts_with("PK"));
     for path in ["guests", "desks?space=moon"] {

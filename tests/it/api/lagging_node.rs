@@ -84,6 +84,7 @@ impl Behind {
         dedup[..8].copy_from_slice(&number.to_be_bytes());
         let envelope = Envelope {
             month: Default::default(),
+            timing: Default::default(),
             dedup: DedupKey::Node(dedup),
             fingerprint: Fingerprint::of(&[]),
             actor: Actor::Operator,

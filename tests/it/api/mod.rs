@@ -22,5 +22,6 @@ mod permissions;
 mod reports;
 mod rotation;
 pub(crate) mod spaces;
+mod statements;
 mod upgrade;
 mod webhooks;

@@ -50,6 +50,7 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("POST", "/api/v1/me/password", "-xxxx----"),
     ("GET", "/api/v1/me/export", "-xxxx-x--"),
     ("GET", "/api/v1/me/plan", "-xxxx-x--"),
+    ("GET", "/api/v1/me/statements/{month}", "-xxxx-x--"),
     ("GET", "/api/v1/me/team", "-xxxx-x--"),
     ("GET", "/api/v1/me/team/invitations", "-xxxx-x--"),
     (
@@ -120,6 +121,8 @@ const TABLE: &[(&str, &str, &str)] = &[
     ("POST", "/api/v1/bookings/series/{id}/cancel", "-xxxx--x-"),
     // Meetings.
     ("POST", "/api/v1/bookings/{id}/approve", "--xxxx-x-"),
+    ("POST", "/api/v1/bookings/{id}/waive", "--xxxx-x-"),
+    ("DELETE", "/api/v1/bookings/{id}/waive", "--xxxx-x-"),
     ("POST", "/api/v1/bookings/{id}/decline", "--xxxx-x-"),
     ("DELETE", "/api/v1/bookings/{id}/attendance", "-xxxx--x-"),
     (
@@ -228,6 +231,12 @@ const TABLE: &[(&str, &str, &str)] = &[
         "----xx--x",
     ),
     ("GET", "/api/v1/admin/usage", "----xx--x"),
+    ("GET", "/api/v1/admin/statements/{month}", "----xx--x"),
+    (
+        "POST",
+        "/api/v1/admin/statements/{month}/close",
+        "----xx--x",
+    ),
     ("GET", "/api/v1/admin/exports/{list}", "----xx--x"),
     ("GET", "/api/v1/admin/bookings", "--x-xx--x"),
     ("POST", "/api/v1/admin/bookings/cancel", "--x-xx--x"),
@@ -488,6 +497,7 @@ impl Users {
             .replace("{team}", "Acme")
             .replace("{pass}", "pas_0000000000000")
             .replace("{number}", "0")
+            .replace("{month}", "2026-03")
             .replace("{list}", "members")
             .replace("{desk}", "dsk_0000000000000")
             .replace("{user}", "usr_0000000000000")
@@ -530,6 +540,7 @@ fn body(path: &str) -> Option<Value> {
             Some(json!({"email": "new@example.com"}))
         }
         "/api/v1/admin/users/{user}/passes" => Some(json!({"unit": "days", "amount": 1})),
+        "/api/v1/bookings/{id}/waive" => Some(json!({"reason": "A mistake"})),
         "/api/v1/admin/bookings/cancel" => {
             Some(json!({"space": "nevsky", "starts_at": from, "ends_at": to}))
         }

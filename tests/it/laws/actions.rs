@@ -3,8 +3,8 @@
 use futures_util::future::LocalBoxFuture;
 
 use super::{
-    Checked, administration, bookings, changes, devices, emails, files, front_desk, managers,
-    meetings, memberships, offers, page_offers, rights, totals, webhooks, world::World,
+    Checked, administration, bookings, changes, devices, emails, exceptions, files, front_desk,
+    managers, meetings, memberships, offers, page_offers, rights, totals, webhooks, world::World,
 };
 
 type Action = for<'a> fn(&'a mut World) -> LocalBoxFuture<'a, Checked>;
@@ -60,6 +60,9 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     5 memberships::book_beyond_allowance,
     10 memberships::book_overnight,
     2 memberships::reach_month_end,
+    6 exceptions::waive,
+    4 exceptions::book_as_staff,
+    3 exceptions::close_month,
     14 managers::invite,
     2 managers::remove_member,
     6 managers::book_for_member,

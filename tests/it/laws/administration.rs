@@ -198,9 +198,6 @@ pub(super) async fn toggle_feature(world: &mut World) -> Checked {
     put_spaces(world).await?;
     let before = memberships::past_statement(world).await?;
     put_outside_spaces(world, feature).await?;
-    if feature == Feature::Anonymizing {
-        return Ok(());
-    }
     memberships::check_past_statement(world, before).await
 }
 

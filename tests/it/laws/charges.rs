@@ -6,7 +6,7 @@ use jiff::{ToSpan, civil::Date, tz::TimeZone};
 use mesto_booking::{
     Interval,
     bookings::booking::Booking,
-    ids::UserId,
+    ids::{UserId, index_of},
     instant::MINUTE_MS,
     memberships::{
         allowance::{Allowance, Unit},
@@ -89,6 +89,9 @@ pub(super) fn recount(world: &mut World) -> Checked {
             (key, quantity),
         )?;
     }
+    let named = all.iter().filter(|it| it.user != UserId::NOBODY);
+    let owners = named.map(|it| (it.id, it.user));
+    world.history.owners.extend(owners);
     for user in MEMBERS.map(|name| world.user(name).id) {
         let parts = parts(world, &all, user);
         for month in months(world).filter(|it| !world.history.anonymous.contains(it)) {
@@ -108,14 +111,15 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
     let (main, mut parts) = (world.space().id, Parts::new());
     let counts =
         |it: &&Booking| it.is_active() || world.history.no_shows.get(&it.id) == Some(&true);
-    for booking in all.iter().filter(|it| it.user == user).filter(counts) {
+    let own = Vec::from_iter(all.iter().filter(|it| it.user == user).filter(counts));
+    for (booking, interval) in charged_time(&own) {
         let zone = if booking.space == main {
             world.time_zone()
         } else {
             TimeZone::get("Europe/London").expect("a time zone")
         };
-        let [starts, ends] = [booking.interval.starts(), booking.interval.ends()]
-            .map(|it| timestamp(it).to_zoned(zone.clone()));
+        let [starts, ends] =
+            [interval.starts(), interval.ends()].map(|it| timestamp(it).to_zoned(zone.clone()));
         let midnight =
             |date: Date| instant(date.to_zoned(zone.clone()).expect("a day").timestamp());
         for date in starts
@@ -124,7 +128,7 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
             .take_while(|it| *it <= ends.date())
         {
             let day = Interval::new(midnight(date), midnight(date + 1.day())).expect("in order");
-            let Some(part) = day.intersection(booking.interval) else {
+            let Some(part) = day.intersection(interval) else {
                 continue;
             };
             let key = (date.to_string(), booking.kind(), booking.is_guest());
@@ -147,6 +151,52 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
         }
     }
     parts
+}
+
+/// The time of a booking that staff have not waived.
+pub(super) fn unwaived(booking: &Booking) -> Option<Interval> {
+    let waived_ms = u64::from(booking.waived_minutes.0.unwrap_or(0)) * MINUTE_MS;
+    Interval::new(
+        booking.interval.starts().plus_ms(waived_ms),
+        booking.interval.ends(),
+    )
+    .ok()
+}
+
+/// A member pays once for the time of a no-show that is booked again, for themselves or for one guest.
+fn charged_time<'a>(own: &[&'a Booking]) -> Vec<(&'a Booking, Interval)> {
+    let (mut own, mut all, mut seen_guests) = (own.to_vec(), Vec::new(), BTreeSet::new());
+    own.sort_by_key(|it| (it.interval, it.id));
+    for booking in &own {
+        let mut time = Vec::from_iter(unwaived(booking));
+        let is_again = |it: &&&Booking| {
+            let is_later = if it.is_guest() {
+                index_of(it.id.number()) >= booking.index
+            } else {
+                it.is_active() || it.id > booking.id
+            };
+            !booking.is_active()
+                && is_later
+                && it.interval.overlaps(booking.interval)
+                && (it.kind(), it.is_guest()) == (booking.kind(), booking.is_guest())
+        };
+        let again = own
+            .iter()
+            .filter(is_again)
+            .filter(|it| !it.is_guest() || seen_guests.insert(it.id));
+        for other in again
+            .take(if booking.is_guest() { 1 } else { usize::MAX })
+            .filter_map(|it| unwaived(it))
+        {
+            time = time
+                .iter()
+                .flat_map(|it| it.without(other))
+                .flatten()
+                .collect();
+        }
+        all.extend(time.into_iter().map(|it| (*booking, it)));
+    }
+    all
 }
 
 fn key_month(date: &str) -> Month {

@@ -24,6 +24,9 @@ const UNRELATED: &[&str] = &[
     "PutAcmeRecord",
     "ChangeConfig",
     "IndexHistory",
+    "Statement RecordSales",
+    // The months of a scenario are too small for it; those of `months` are not.
+    "Statement ContinueClosing",
     "Webhook",
     "Mail SettleEmails",
     "Mail RetryEmail",

@@ -182,7 +182,7 @@ pub(super) async fn book_for_member(world: &mut World) -> Checked {
     )
 }
 
-/// A manager sees the team's bookings without their texts, and is refused everything that is for staff or for the booking's user.
+/// A manager sees the other members' bookings without their texts, and is refused everything that is for staff or for the booking's user.
 pub(super) async fn overstep(world: &mut World) -> Checked {
     let (who, other, _) = pick_pair(world);
     let (team, id) = (managed_team(world, who), world.user(other).id);
@@ -194,7 +194,8 @@ pub(super) async fn overstep(world: &mut World) -> Checked {
             .find(|it| shown["id"] == it.id.to_string());
         let owner = booking.and_then(|it| world.name_of(it.user));
         let is_member = team.is_some() && owner.is_some_and(|it| world.user(it).team() == team);
-        let holds = is_member && shown["title"].is_null() && shown["guest"]["name"].is_null();
+        let has_text = !shown["title"].is_null() || !shown["guest"]["name"].is_null();
+        let holds = is_member && (owner == Some(who) || !has_text);
         Law::Rights.require(holds, "a manager sees too much", shown.to_string())?;
         world.coverage.note("manager", "sees");
     }

@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::{
     Checked, Law,
+    charges::unwaived,
     world::{MEMBERS, World, instant, items},
 };
 
@@ -26,28 +27,60 @@ pub(super) async fn recount(world: &mut World) -> Checked {
         let month = first.strftime("%Y-%m").to_string();
         let here = month_in(first, &world.time_zone());
         let there = month_in(first, &TimeZone::get("Europe/London").expect("a time zone"));
-        let minutes = |wanted: &dyn Fn(&Booking) -> bool| -> u64 {
+        let count_minutes = |has_waived: bool, wanted: &dyn Fn(&Booking) -> bool| -> u64 {
             let counted = all.iter().filter(|it| it.is_active() && wanted(it));
             let parts = counted.filter_map(|it| {
-                it.interval
-                    .intersection(if it.space == main { here } else { there })
+                let time = if has_waived {
+                    Some(it.interval)
+                } else {
+                    unwaived(it)
+                };
+                time?.intersection(if it.space == main { here } else { there })
             });
             parts.map(|part| part.length_ms() / MINUTE_MS).sum()
         };
-        let usage = world
-            .get("operator", format!("/admin/usage?month={month}"))
-            .await?
-            .body;
+        let minutes = |wanted: &dyn Fn(&Booking) -> bool| count_minutes(true, wanted);
+        let mut usages = vec![
+            world
+                .get("operator", format!("/admin/usage?month={month}"))
+                .await?
+                .body,
+        ];
+        // A closed month keeps its figures, and those of one space are always the present ones.
+        let is_closed = usages[0]["closed_at"].is_string();
+        let payer = |it: &Booking| {
+            let first = world.history.owners.get(&it.id).filter(|_| !is_closed);
+            *first.unwrap_or(&it.user)
+        };
+        if is_closed {
+            usages.clear();
+            for space in ["spree", "thames"] {
+                usages.push(
+                    world
+                        .get(
+                            "operator",
+                            format!("/admin/usage?month={month}&space={space}"),
+                        )
+                        .await?
+                        .body,
+                );
+            }
+        }
         for name in MEMBERS {
             let id = world.user(name).id;
-            let row = items(&usage["members"])
+            let rows = usages
                 .iter()
-                .find(|row| row["user"] == id.to_string())
-                .unwrap_or(&Value::Null);
-            let shown = sum(&row["minutes"])
-                + sum(&row["guest_minutes"])
-                + row["upcoming_minutes"].as_u64().unwrap_or(0);
-            let counted = minutes(&|it| it.user == id);
+                .flat_map(|it| items(&it["members"]))
+                .filter(|row| row["user"] == id.to_string());
+            let of_row = |row: &Value| {
+                sum(&row["minutes"])
+                    + sum(&row["guest_minutes"])
+                    + row["upcoming_minutes"].as_u64().unwrap_or(0)
+            };
+            let (shown, counted) = (
+                rows.map(of_row).sum::<u64>(),
+                count_minutes(false, &|it| payer(it) == id),
+            );
             Law::Totals.require(
                 shown == counted,
                 "the usage differs from a recount",

@@ -23,6 +23,7 @@ mod running;
 mod setup;
 mod space_times;
 pub(crate) mod sso;
+mod statements;
 mod times_and_places;
 mod today;
 mod waitlist_groups_series;

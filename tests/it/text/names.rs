@@ -46,6 +46,7 @@ async fn store_hall(app: &Fixture, name: &str, labels: &[&str]) {
     let desks = labels.iter().map(desk).collect();
     let envelope = Envelope {
         month: Default::default(),
+        timing: Default::default(),
         dedup: DedupKey::for_anonymous("old", name),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Operator,

@@ -26,7 +26,10 @@ const TEAM_MONTH: u8 = 0xbb;
 /// The kinds of timers, as their keys say.
 const NEXT_PLAN: u8 = 40;
 const INVITATION_EXPIRES: u8 = 41;
-pub(crate) const TIMERS: [u8; 2] = [NEXT_PLAN, INVITATION_EXPIRES];
+const NEXT_TEAM: u8 = 42;
+pub(crate) const TIMERS: [u8; 3] = [NEXT_PLAN, INVITATION_EXPIRES, NEXT_TEAM];
+/// Those that delete saved charges and names for invoices, or find nothing to do.
+pub(crate) const EXPIRIES: [u8; 3] = [43, 44, 45];
 
 #[derive(Default)]
 pub(crate) struct Charges {
@@ -147,12 +150,15 @@ impl Charges {
         let plans = users
             .values()
             .filter_map(|it| Some((it.next_plan.0?.starts_at.as_ms(), NEXT_PLAN, it.id.number())));
+        let teams = users
+            .values()
+            .filter_map(|it| Some((it.next_team.0?.starts_at.as_ms(), NEXT_TEAM, it.id.number())));
         let invitations = self
             .invitations
             .iter()
             .map(|it| (it.expires_at.as_ms(), INVITATION_EXPIRES, it.id.number()));
         let stored = timers.iter().filter(|(_, kind, _)| TIMERS.contains(kind));
-        if BTreeSet::from_iter(plans.chain(invitations))
+        if BTreeSet::from_iter(plans.chain(teams).chain(invitations))
             .iter()
             .eq(stored)
         {

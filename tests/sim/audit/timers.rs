@@ -95,7 +95,13 @@ impl Timers {
         }
         // These have audits of their own, or belong to no record.
         let others = [GUEST_EXPIRES, IMAGE_EXPIRES, ANONYMIZE, SWEEP_REPLIES];
-        let others = [&others[..], &charges::TIMERS, &meetings::TIMERS].concat();
+        let others = [
+            &others[..],
+            &charges::TIMERS,
+            &charges::EXPIRIES,
+            &meetings::TIMERS,
+        ]
+        .concat();
         wanted.extend(self.0.iter().filter(|(_, kind, _)| others.contains(kind)));
         if wanted != self.0 {
             let missing = Vec::from_iter(wanted.difference(&self.0));

@@ -209,6 +209,7 @@ impl Client {
     pub(super) async fn propose(&mut self, command: Command) -> Option<()> {
         let envelope = Envelope {
             month: Default::default(),
+            timing: Default::default(),
             dedup: DedupKey::for_anonymous("simulation", &self.key()),
             fingerprint: Fingerprint::of(&[]),
             actor: Actor::Operator,

@@ -24,8 +24,7 @@ impl Client {
         let change =
             |user: &str, body: Value| call("PATCH", &format!("admin/users/{user}")).body(body);
         let from = format!("{}-01", &instant(SLOT + 62 * 24)[..7]);
-        let terms =
-            json!({"team": team, "manages_team": true, "next_plan": {"plan": null, "from": from}});
+        let terms = json!({"team": team, "manages_team": true, "next_plan": {"plan": null, "from": from}, "next_team": {"team": null, "from": from}});
         self.order(change(&manager, terms)).await?;
 
         let invite = call("POST", "me/team/invitations")

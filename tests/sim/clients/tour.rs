@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use super::{Client, accounts, maintenance};
 
-const STORIES: u64 = 23;
+const STORIES: u64 = 24;
 /// The longest pause between two stories, in milliseconds.
 const PAUSE_MS: u64 = 200;
 
@@ -63,6 +63,7 @@ impl Client {
             15 => self.undo_and_change_time_zone().await,
             16 => self.share_allowances().await,
             17..22 => self.meeting_story(story - 17).await,
+            22 => self.correct_closed_month().await,
             _ => self.suspend_by_old_command().await,
         }
     }

@@ -114,7 +114,7 @@ async fn the_list_by_start_has_every_booking_before_during_and_after_an_upgrade(
     club.app.replica.set_format(9);
     book_at_random(&club, &mut rng).await;
     check_lists(&club).await;
-    club.app.service.index_history().await;
+    club.app.service.continue_statements().await;
     assert!(club.app.look(mesto_booking::query::is_history_indexed));
     check_lists(&club).await;
     book_at_random(&club, &mut rng).await;

@@ -298,6 +298,7 @@ async fn propose(app: &Fixture, command: Command) {
     let key = [u8::try_from(revision).expect("few revisions"); 16];
     let envelope = Envelope {
         month: Default::default(),
+        timing: Default::default(),
         dedup: DedupKey::Node(key),
         fingerprint: Fingerprint::of(&[]),
         actor: Actor::Operator,

@@ -111,7 +111,7 @@ async fn the_monthly_cap_is_not_lifted_by_overage_or_a_pass() {
 }
 
 #[tokio::test]
-async fn earlier_and_imported_bookings_count_spend_no_pass_and_can_still_be_moved() {
+async fn earlier_bookings_count_imported_ones_spend_no_pass_and_both_can_still_be_moved() {
     let club = Club::new(&["anna"]).await;
     club.pass("anna", days(5, "desk")).await;
     club.book("anna", &club.desk, "03-09", (9, 10)).await;
@@ -119,9 +119,9 @@ async fn earlier_and_imported_bookings_count_spend_no_pass_and_can_still_be_move
     assert_eq!(club.balances("anna", "03").await, "pass 0/5");
     club.plan("anna", &[days(1, "desk")]).await;
     club.import("anna", "D", &["03-01", "03-20"]).await;
-    assert_eq!(club.balances("anna", "03").await, "plan 1/1+3, pass 0/5");
+    assert_eq!(club.balances("anna", "03").await, "plan 1/1+2, pass 1/5");
     succeeded(club.try_move("anna", &second, "03-10", (9, 10)).await);
-    assert_eq!(club.balances("anna", "03").await, "plan 1/1+3, pass 0/5");
+    assert_eq!(club.balances("anna", "03").await, "plan 1/1+2, pass 1/5");
 
     let club = Club::new(&["boris"]).await;
     let booking = club.book("boris", &club.desk, "03-09", (9, 10)).await;

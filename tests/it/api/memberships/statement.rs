@@ -39,6 +39,7 @@ async fn the_statement_has_one_line_for_each_thing_to_invoice() {
     assert_eq!(
         club.statement("03").await,
         [
+            "Acme,,,,team,,months,,1,",
             "Acme,,,,team_allowance,room,hours,2,2,0.5",
             "Acme,anna,'=Anna,anna,plan,,months,,1,",
             "Acme,anna,'=Anna,anna,plan_allowance,desk,days,1,1,0",
@@ -58,7 +59,7 @@ async fn the_statement_has_one_line_for_each_thing_to_invoice() {
         file("separator=semicolon")
             .await
             .text
-            .contains(";hours;2;2;0,5\r\n")
+            .contains(";hours;2;2;0,5;tem_")
     );
     assert!(
         file("format=xlsx")

@@ -60,12 +60,13 @@ async fn a_group_cannot_take_more_days_than_its_team_has() {
 }
 
 #[tokio::test]
-async fn charges_stay_with_the_team_that_a_member_has_left() {
+async fn the_charges_of_a_day_stay_with_the_team_that_a_member_leaves_on_it() {
     let club = Club::new(&["anna", "boris"]).await;
     club.team(&["anna", "boris"], &[with_overage(hours(2, "room"))])
         .await;
     club.plan("boris", &[hours(0, "room")]).await;
     let booking = club.book("boris", &club.room, "03-09", (9, 12)).await;
+    club.go_to("03-09", 7).await;
     club.set("boris", json!({"team": null})).await;
     assert_eq!(club.balances("anna", "03").await, "team 2/2+1");
     let teams = &club.read("usage?by=team").await["teams"];

@@ -123,7 +123,7 @@ async fn no_later_change_alters_a_past_month_even_in_the_first_hour_of_the_next(
         club.statement("03").await,
         club.read("usage?month=2026-03&by=team").await["teams"].clone(),
     );
-    assert_eq!(before.len(), 5, "{before:?}");
+    assert_eq!(before.len(), 6, "{before:?}");
     club.change(
         "plans/anna",
         json!({"name": "Renamed", "allowances": [hours(50, "desk")]}),
@@ -178,25 +178,15 @@ async fn erasure_keeps_the_month_to_invoice_and_anonymising_gives_no_pass_back()
         .await;
     let lines = club.statement("03").await;
     assert_eq!(
-        lines[1], ",,,anna,plan_allowance,desk,days,0,0,1",
+        lines[1], ",anna,,anna,plan_allowance,desk,days,0,0,1",
         "{lines:?}"
     );
 
     club.change("settings", json!({"anonymize_after_days": 32}))
         .await;
-    let user = club.read("users/boris@example.com").await["id"]
-        .as_str()
-        .expect("an id")
-        .parse()
-        .expect("an id");
-    for (date, has_charges) in [("04-10", true), ("05-10", false)] {
+    for date in ["04-10", "05-10"] {
         club.go_to(date, 0).await;
-        let march = "2026-03".parse().expect("a month");
-        assert_eq!(
-            club.app
-                .look(|store| mesto_booking::query::has_charges(store, user, march)),
-            has_charges
-        );
+        assert_eq!(club.statement("03").await[2..], lines[2..]);
         assert_eq!(club.balances("boris", "06").await, "plan 0/0, pass 2/2");
     }
 }

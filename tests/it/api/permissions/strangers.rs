@@ -214,6 +214,7 @@ fn request(
         ("{zone}", "x"),
         ("{action}", "x"),
         ("{number}", "1"),
+        ("{month}", "2026-03"),
     ] {
         uri = uri.replace(parameter, value);
     }

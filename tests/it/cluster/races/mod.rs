@@ -1,6 +1,7 @@
 //! Races between features through all nodes of a real cluster: each has one winner.
 
 mod allowances;
+mod closing;
 mod meetings;
 mod memberships;
 mod running_bookings;

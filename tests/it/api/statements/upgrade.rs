@@ -1,0 +1,59 @@
+//! Months that format 8 stored keep their figures, and can be closed.
+
+use mesto_booking::{format::NEWEST, statements::sales};
+use serde_json::json;
+
+use crate::api::{
+    club::{Club, days, email, hours, succeeded, with_overage},
+    fixture::{OPERATOR, post},
+};
+
+#[tokio::test]
+async fn a_month_of_format_8_keeps_its_lines_through_the_upgrade_and_the_closing() {
+    let club = Club::in_format(8, &["anna", "boris", "carl"]).await;
+    club.app.front_desk(&email("desk"), "berlin").await;
+    club.team(&["anna", "boris"], &[with_overage(hours(2, "room"))])
+        .await;
+    club.plan("carl", &[with_overage(days(0, "desk"))]).await;
+    club.pass("carl", days(1, "desk")).await;
+    club.book("boris", &club.room, "03-09", (9, 14)).await;
+    club.book("carl", &club.desk, "03-02", (9, 10)).await;
+    let last = club.book("carl", &club.desk, "03-30", (9, 10)).await;
+    for date in ["03-25", "03-26"] {
+        club.walk_in("gil", date, (9, 10)).await;
+    }
+    club.set("boris", json!({"team": null})).await;
+    club.change("settings", json!({"anonymize_after_days": 32}))
+        .await;
+    club.go_to("04-05", 9).await;
+    let mut lines = vec![
+        "Acme team_allowance 2/2 over 3",
+        "carl plan 1",
+        "carl plan_allowance 0/0 over 1",
+        "carl pass_used 1",
+        "carl pass_given /1 03-02..",
+        "gil outside_guest 2",
+    ];
+    assert_eq!(club.lines("03").await, lines);
+    let usage = club.read("usage?month=2026-03").await["members"].take();
+    club.close("03").await.is_problem(409, "upgrade_pending");
+    let waive = post(&format!("/api/v1/bookings/{last}/waive")).token(OPERATOR);
+    club.app
+        .send(waive.json(&json!({"reason": "Ill"})))
+        .await
+        .is_problem(409, "upgrade_pending");
+
+    club.app.replica.set_format(NEWEST);
+    assert_eq!(club.lines("03").await, lines);
+    assert_eq!(club.read("settings").await["invoice_names_days"], 0);
+    succeeded(club.close("03").await);
+    assert!(club.app.look(sales::is_complete));
+    lines.insert(0, "Acme team 1");
+    assert_eq!(club.lines("03").await, lines);
+    assert_eq!(club.read("usage?month=2026-03").await["members"], usage);
+    club.waive(&last).await;
+    assert_eq!(
+        club.lines_with("04", "correction").await,
+        ["carl correction 0 over -1 plan_allowance 03"]
+    );
+}

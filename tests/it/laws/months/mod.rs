@@ -1,0 +1,49 @@
+//! Law 11, from the owner's side: a month stays as it was invoiced.
+//!
+//! 1. A closed month never changes, but for names that are erased.
+//! 2. Each pass and each used hour is on exactly one line of its month, net of corrections.
+//! 3. An action that is followed by its Undo changes no statement.
+//!
+//! The owner keeps a book of what was sold, and reads only the API. Accounts are deleted, bookings become anonymous, members leave
+//! teams, history is imported, and the spaces lie 21 hours apart.
+
+mod actions;
+mod book;
+
+use self::book::Owner;
+
+const STEPS: u64 = 150;
+
+#[tokio::test(start_paused = true)]
+async fn a_month_stays_as_it_was_invoiced() {
+    let first = super::setting("MESTO_LAWS_SEED").unwrap_or(1);
+    let seeds = super::setting("MESTO_LAWS_STEPS").map_or(12, |it| it.div_ceil(3 * STEPS));
+    let mut seen = std::collections::BTreeSet::new();
+    for seed in first..first + seeds {
+        let mut owner = Owner::new(seed).await;
+        for _ in 0..STEPS {
+            owner.act().await;
+            owner.check().await;
+        }
+        seen.append(&mut owner.seen);
+    }
+    let cases = [
+        "correction",
+        "team_allowance",
+        "plan_allowance",
+        "pass_used",
+        "pass_given",
+        "assigned_desk",
+        "unlimited",
+        "guests",
+        "outside_guest",
+        "an erased name",
+        "an anonymous booking",
+    ];
+    let missing = Vec::from_iter(
+        cases
+            .into_iter()
+            .filter(|it| seeds >= 12 && !seen.contains(*it)),
+    );
+    assert_eq!(missing, [""; 0], "never reached");
+}

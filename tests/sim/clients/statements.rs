@@ -1,0 +1,66 @@
+//! A closed month, and the mistakes that are found in it. Each story checks the hours of a member of its own.
+
+use serde_json::{Value, json};
+
+use super::annex::{SLOT, call};
+use super::identity::text;
+use super::{Client, instant};
+
+/// A slot in the middle of the month before the one in which the simulation runs.
+const PAST: u64 = SLOT - 21 * 24;
+/// One in the month before that, so that closing takes more than one step.
+const EARLIER: u64 = PAST - 28 * 24;
+
+impl Client {
+    /// The first story closes the month, perhaps while others change it. Later ones are all corrections.
+    pub(super) async fn correct_closed_month(&mut self) -> Option<()> {
+        let annex = self.annex().await?;
+        let (clerk, as_clerk) = self.somebody("clerk").await?;
+        let (member, _) = self.somebody("invoiced").await?;
+        let role = json!({"role": "front_desk", "space": annex.slug});
+        self.order(call("PATCH", &format!("admin/users/{clerk}")).body(role))
+            .await?;
+        let (month, mut visits) = (instant(PAST)[..7].to_owned(), Vec::new());
+        for (first, hours) in [(EARLIER, 1), (PAST + 2, 2), (PAST + 5, 4)] {
+            let visit = json!({"user": member, "desk": annex.desks[0], "starts_at": instant(first), "ends_at": instant(first + hours), "record_visit": true});
+            visits.push(
+                self.body_of(call("POST", "bookings").body(visit).token(&as_clerk))
+                    .await?,
+            );
+            if visits.len() == 2 {
+                self.order(call("POST", &format!("admin/statements/{month}/close")))
+                    .await?;
+            }
+            self.switch();
+        }
+        let waiver = |at: usize| format!("bookings/{}/waive", text(&visits[at], "id"));
+        for at in [0, 1] {
+            self.order(call("POST", &waiver(at)).body(json!({"reason": "Noise"})))
+                .await?;
+        }
+        self.order(call("DELETE", &waiver(0))).await?;
+
+        let mut hours = 0;
+        for month in [&instant(EARLIER)[..7], &month, &instant(SLOT)[..7]] {
+            self.switch();
+            let statement = self
+                .order(call("GET", &format!("admin/statements/{month}")))
+                .await?;
+            let own = statement.body["lines"]
+                .as_array()?
+                .iter()
+                .filter(|it| it["payer"] == visits[0]["user"] && it["unit"] == "hours");
+            hours += own
+                .flat_map(|it| [&it["used"], &it["overage"]])
+                .filter_map(Value::as_i64)
+                .sum::<i64>();
+        }
+        if hours != 5 {
+            self.clients.shared.fail(
+                "statements",
+                format!("{member} has used 5 hours, and is invoiced for {hours}"),
+            );
+        }
+        Some(())
+    }
+}
