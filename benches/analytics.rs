@@ -34,6 +34,7 @@ impl Year {
         key[..8].copy_from_slice(&self.index.to_be_bytes());
         let envelope = Envelope {
             month: Default::default(),
+            timing: Default::default(),
             dedup: DedupKey::Node(key),
             fingerprint: Fingerprint::of(&[]),
             actor: if matches!(command, Command::RegisterUser { .. }) {

@@ -74,6 +74,7 @@ fn coding(criterion: &mut Criterion) {
     let (desk, user) = (DeskId::from_number(5 << 16), UserId::from_number(2 << 16));
     let envelope = Envelope {
         month: Default::default(),
+        timing: Default::default(),
         dedup: DedupKey::Client([7; 16]),
         fingerprint: Fingerprint::from_bytes([8; 16]),
         actor: Actor::Member(user),

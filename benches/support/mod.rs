@@ -222,6 +222,7 @@ impl Space {
         let fingerprint = Fingerprint::from_bytes(key);
         Envelope {
             month: Default::default(),
+            timing: Default::default(),
             dedup: DedupKey::Node(key),
             fingerprint,
             actor,

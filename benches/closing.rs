@@ -1,0 +1,162 @@
+//! Closing benchmark: the time to close a month, and the latency of other bookings meanwhile.
+//!
+//! Three nodes run as processes. Each member has a plan, a team and twelve days in each of three past months, which are closed in turn
+//! through a follower. It fails if closing takes 2 s, or if the 99th percentile of the bookings is 200 ms.
+//!
+//! ```text
+//! cargo bench --bench closing -- --members 3000
+//! ```
+
+#![expect(clippy::print_stdout, reason = "a report is what this is for")]
+
+use std::cell::Cell;
+use std::time::{Duration, Instant};
+
+use futures_util::future::{join, join_all};
+use jiff::{SignedDuration, Timestamp, ToSpan, tz::TimeZone};
+use mesto_testing::api::Person;
+use mesto_testing::processes::{Cluster, OPERATOR};
+use reqwest::Method;
+use serde_json::json;
+
+const CLOSING_MAX: Duration = Duration::from_secs(2);
+const P99_MAX: Duration = Duration::from_millis(200);
+const MONTHS: i64 = 3;
+const DAYS: usize = 12;
+const DESKS: usize = 200;
+const CLIENTS: usize = 8;
+
+async fn add_members(cluster: &Cluster, members: usize) {
+    let allowances = json!([{"unit": "days", "amount": 10, "kinds": ["desk"], "overage": true}]);
+    let plan = json!({"name": "Flex", "allowances": allowances});
+    assert_eq!(
+        cluster
+            .post(1, "/admin/plans", OPERATOR, &plan)
+            .await
+            .status,
+        201
+    );
+    let rows = String::from_iter(
+        (0..members).map(|it| format!("m{it}@example.org,Member {it},Flex,Team {}\n", it / 10)),
+    );
+    let import = cluster.endpoint(1).request(
+        Method::POST,
+        "/admin/imports/members",
+        Some(OPERATOR),
+        None,
+        None,
+    );
+    let import = import
+        .header("content-type", "text/csv")
+        .body(format!("email,name,plan,team\n{rows}"));
+    assert_eq!(import.send().await.expect("a response").status(), 200);
+}
+
+async fn fill_month(cluster: &Cluster, desks: &[String], members: usize, first: Timestamp) {
+    let row = |number: usize| {
+        let (member, day) = (number / DAYS, number % DAYS);
+        let hour = i64::try_from((day * 2 + member / DESKS / 24) * 24 + member / DESKS % 24)
+            .expect("an hour");
+        json!({"user": format!("m{member}@example.org"), "desk": desks[member % DESKS], "starts_at": (first + SignedDuration::from_hours(hour)).to_string()})
+    };
+    for rows in Vec::from_iter((0..members * DAYS).map(row)).chunks(500) {
+        let import = json!({"space": "house", "bookings": rows});
+        let imported = cluster
+            .post(1, "/admin/bookings/import", OPERATOR, &import)
+            .await;
+        assert_eq!(imported.body["accepted"], rows.len(), "{imported:?}");
+    }
+}
+
+/// Books one hour after another until `is_done`, and returns how long each took.
+async fn keep_booking(
+    cluster: &Cluster,
+    person: &Person,
+    desk: &str,
+    next: &mut Timestamp,
+    is_done: &Cell<bool>,
+) -> Vec<Duration> {
+    let mut times = Vec::new();
+    while !is_done.get() {
+        *next += SignedDuration::from_hours(1);
+        let (body, began) = (
+            json!({"desk": desk, "starts_at": next.to_string()}),
+            Instant::now(),
+        );
+        let booked = cluster
+            .post(
+                times.len() as u64 % 3 + 1,
+                "/bookings",
+                &person.token,
+                &body,
+            )
+            .await;
+        assert_eq!(booked.status, 201, "{booked:?}");
+        times.push(began.elapsed());
+    }
+    times
+}
+
+async fn run(members: usize) {
+    let cluster = Cluster::start("").await;
+    let desks = cluster.try_space("house", DESKS).await.expect("a space");
+    add_members(&cluster, members).await;
+    let people = cluster.people("booker", CLIENTS).await;
+    let me = cluster.get(1, "/me", &people[0].token).await.body;
+    let now: Timestamp = me["created_at"]
+        .as_str()
+        .expect("a time")
+        .parse()
+        .expect("a time");
+    let today = now.to_zoned(TimeZone::UTC).start_of_day().expect("a time");
+    let first_of = |ago: i64| (today.first_of_month().expect("a date") - ago.months()).timestamp();
+    for ago in (1..=MONTHS).rev() {
+        fill_month(&cluster, &desks, members, first_of(ago)).await;
+    }
+    let mut hours = [(&today + 2.days()).timestamp(); CLIENTS];
+    println!("| lines | closing, ms | bookings meanwhile | their p99, ms |");
+    println!("|---|---|---|---|");
+    for ago in (1..=MONTHS).rev() {
+        let (follower, is_done) = (cluster.leader().await % 3 + 1, Cell::new(false));
+        let path = format!(
+            "/admin/statements/{}/close",
+            first_of(ago).strftime("%Y-%m")
+        );
+        let close = async {
+            let began = Instant::now();
+            let closed = cluster
+                .call(follower, Method::POST, &path, Some(OPERATOR), None, None)
+                .await;
+            is_done.set(true);
+            (closed.expect("a response").body, began.elapsed())
+        };
+        let clients = people.iter().zip(&desks).zip(&mut hours);
+        let load = clients
+            .map(|((person, desk), next)| keep_booking(&cluster, person, desk, next, &is_done));
+        let ((closed, took), times) = join(close, join_all(load)).await;
+        let mut times = times.concat();
+        times.sort_unstable();
+        let (lines, p99) = (
+            closed["lines"].as_array().expect("lines").len(),
+            times[times.len() * 99 / 100],
+        );
+        println!(
+            "| {lines} | {} | {} | {} |",
+            took.as_millis(),
+            times.len(),
+            p99.as_millis()
+        );
+        assert!(lines >= 2 * members, "the month is not complete");
+        assert!(took < CLOSING_MAX && p99 < P99_MAX, "closing is too slow");
+    }
+}
+
+fn main() {
+    let mut words = std::env::args().skip_while(|word| word != "--members");
+    // Among all benchmarks it has nothing to say.
+    let Some(members) = words.nth(1) else { return };
+    let runtime = tokio::runtime::Runtime::new().expect("a runtime");
+    runtime.block_on(Box::pin(run(members
+        .parse()
+        .expect("--members takes a number"))));
+}
