@@ -131,7 +131,10 @@ impl Command {
         self.changes_terms()
             || matches!(
                 self,
-                Command::RegisterUser { .. } | Command::Remove { .. } | Command::Statement { .. }
+                Command::RegisterUser { .. }
+                    | Command::Remove { .. }
+                    | Command::Restore { .. }
+                    | Command::Statement { .. }
             )
     }
 

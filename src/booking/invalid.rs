@@ -171,6 +171,16 @@ pub enum Invalid {
     InvoiceNames,
     #[error("a visit can be recorded once it has begun; make a booking for a later time")]
     VisitAhead,
+    #[error("a visit can be recorded for the last 180 days; check the year")]
+    VisitTooOld,
+    #[error(
+        "the member had no account in that month, and no plan or team; record the visit for an outside customer"
+    )]
+    VisitBeforeAccount,
+    #[error("the member's bookings of that month are anonymous, so a date could be charged twice")]
+    VisitInAnonymousMonth,
+    #[error("the booking is anonymous, and can no longer be waived")]
+    WaiverOfAnonymous,
 }
 
 impl Invalid {
@@ -215,7 +225,11 @@ impl Invalid {
             Invalid::NextPlanFrom => "next_plan",
             Invalid::NextTeamFrom => "next_team",
             Invalid::InvoiceNames => "invoice_names_days",
-            Invalid::VisitAhead => "starts_at",
+            Invalid::VisitAhead
+            | Invalid::VisitTooOld
+            | Invalid::VisitBeforeAccount
+            | Invalid::VisitInAnonymousMonth => "starts_at",
+            Invalid::WaiverOfAnonymous => "reason",
             Invalid::Questions | Invalid::QuestionOptions | Invalid::QuestionText => "questions",
             Invalid::Attendees | Invalid::AttendeesOutsideRoom => "attendees",
             Invalid::ExpectedAt => "expected_at",

@@ -207,6 +207,7 @@ fn resume_pending_work(store: &mut dyn StoreMut, now: Instant) {
                 | TimerKind::EraseAddress
                 | TimerKind::InvoiceNamesExpire
                 | TimerKind::CustomerExpires
+                | TimerKind::WaiverReasonExpires
         ) && timer.due > now
     };
     for timer in keys::timer::all(store).into_iter().filter(is_late) {

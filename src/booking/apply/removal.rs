@@ -202,6 +202,11 @@ impl Entry<'_> {
                 space.archived = Added(archived);
                 space.schedule_revision += 1;
                 self.save_space(&space);
+                if format::stores_sales(self.stamp.format) {
+                    for desk in crate::query::desks_of_space(self.store, space.id) {
+                        self.follow_archiving(&desk);
+                    }
+                }
             }
             Record::Hall(mut hall) => {
                 // The booking rules read a desk but not its hall, so each desk carries the mark.
@@ -246,6 +251,7 @@ impl Entry<'_> {
             self.keep_former_desk(keys::DESK.get(self.store, desk.id).as_ref(), Some(&desk));
         }
         keys::DESK.save(self.store, &desk);
+        self.follow_archiving(&desk);
     }
 
     fn check_no_bookings_ahead(&self, scope: &Scope) -> Result<(), Refusal> {

@@ -13,7 +13,7 @@
 
 use super::Entry;
 use crate::command::Actor;
-use crate::ids::{CustomerId, TeamInvitationId, UserId};
+use crate::ids::{BookingId, CustomerId, TeamInvitationId, UserId};
 use crate::instant::Instant;
 use crate::keys;
 use crate::keys::timer::{Timer, TimerKind};
@@ -75,6 +75,9 @@ impl Entry<'_> {
             TimerKind::EraseAddress => self.continue_address_erasure(UserId::from_number(timer.id)),
             TimerKind::NextPlan => self.begin_next_plan(UserId::from_number(timer.id)),
             TimerKind::NextTeam => self.begin_next_team(UserId::from_number(timer.id)),
+            TimerKind::WaiverReasonExpires => {
+                self.expire_waiver_reason(BookingId::from_number(timer.id));
+            }
             TimerKind::SavedChargesExpire => {
                 self.expire_saved_charges(UserId::from_number(timer.id));
             }

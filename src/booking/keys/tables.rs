@@ -196,6 +196,8 @@ pub(crate) const CORRECTION: Table<((Month, Payer), u64), Line> = Table::new(0xe
 pub(crate) const CHANGED_MONTH: Table<(Payer, Month), (Payer, Month)> = Table::new(0xee);
 /// A member's name when a month was closed, or when their account was erased before that.
 pub(crate) const INVOICE_NAME: Table<(UserId, Month), (Month, Contact)> = Table::new(0xef);
+/// The teams that a member has left in a month, in order, with the times. A membership that was a mistake is not among them.
+pub(crate) const LEFT_TEAMS: Table<(Month, UserId), Vec<(TeamId, Instant)>> = Table::new(0xf0);
 
 type ChangeKey = ((UserId, Month), u64);
 type DateAndPerson = (LocalDate, u16);

@@ -47,6 +47,8 @@ pub(crate) enum TimerKind {
     InvoiceNamesExpire = 44,
     /// Likewise for an outside customer, whose id it has.
     CustomerExpires = 45,
+    /// Erases the reason of a waiver whose payer was erased before it. The id is the booking's.
+    WaiverReasonExpires = 46,
     /// Cancels a booking that is still pending at its start. The id is the booking's.
     RequestExpires = 48,
     /// Adds some users to the index of staff. The id is that of the last user who was looked at.
@@ -128,6 +130,7 @@ fn read(key: &[u8]) -> Timer {
             43 => TimerKind::SavedChargesExpire,
             44 => TimerKind::InvoiceNamesExpire,
             45 => TimerKind::CustomerExpires,
+            46 => TimerKind::WaiverReasonExpires,
             48 => TimerKind::RequestExpires,
             49 => TimerKind::IndexStaff,
             50 => TimerKind::AttendeesExpire,

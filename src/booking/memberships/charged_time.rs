@@ -92,11 +92,13 @@ pub(crate) struct Wanted {
     pub(crate) day: Day,
     pub(crate) minutes: MinutesByKind,
     /// Its oldest booking, and its newest.
-    first: BookingId,
+    pub(crate) first: BookingId,
     pub(crate) last: BookingId,
     /// Its position among the stored days.
     pub(crate) stored: Option<usize>,
-    pub(crate) has_begun: bool,
+    /// Its midnight, and the end of its last booking.
+    pub(crate) begins: Instant,
+    pub(crate) booked_until: Instant,
     /// Never set before format 9.
     pub(crate) is_over: bool,
     /// Whether an Undo has given it its former charges.
@@ -111,7 +113,8 @@ pub(crate) fn wanted_days(old: &[Day], parts: &[Part], stamp: Stamp) -> Vec<Want
         first: BookingId::from_number(u64::MAX),
         last: BookingId::from_number(0),
         stored,
-        has_begun: false,
+        begins: Instant::MAX,
+        booked_until: Instant::EPOCH,
         is_over: false,
         is_restored: false,
     };
@@ -139,7 +142,8 @@ pub(crate) fn wanted_days(old: &[Day], parts: &[Part], stamp: Stamp) -> Vec<Want
         *minutes = minutes.saturating_add(more.unwrap_or(u16::MAX));
         (day.first, day.last) = (day.first.min(booking.id), day.last.max(booking.id));
         let (begins, ends) = part.midnights();
-        day.has_begun |= begins <= stamp.now;
+        day.begins = day.begins.min(begins);
+        day.booked_until = day.booked_until.max(interval.ends());
         day.is_over |= ends <= stamp.now && format::charges_by_date(stamp.format);
     }
     let mut days = Vec::from_iter(days.into_values());

@@ -158,6 +158,7 @@ fn included(charges: &[Charge], allowance: AllowanceKey) -> i64 {
 }
 
 /// An allowance that a member can spend.
+#[derive(Clone)]
 pub(crate) struct Available {
     pub(crate) key: AllowanceKey,
     pub(crate) permits_overage: bool,

@@ -3,12 +3,14 @@
 use super::{
     allowance::Unit,
     charged_time::Wanted,
-    charges::{AllowanceKey, Charge, Cover, Day, Quantities, Source},
+    charges::{AllowanceKey, Budget, Charge, Cover, Day, Quantities, Source},
     saved::UNDO_TERMS_WITHIN_MS,
-    terms::team_grant,
+    settlement::{self, Cause, Occasion},
+    terms::{Terms, team_grant},
 };
 use crate::{
     ids::{TeamId, UserId, index_of},
+    instant::Instant,
     keys,
     spaces::desk_kind::DeskKind,
     statistics::Month,
@@ -27,11 +29,12 @@ fn allowances(days: &[Wanted], present: Option<TeamId>) -> BTreeSet<(TeamId, All
 }
 
 /// Frees a former team from the dates that have not begun. A membership that ended as soon as a mistake is corrected does not pay
-/// for the bookings from before it either.
+/// for the bookings from before it either, unless an earlier membership did.
 pub(super) fn release(
     store: &dyn Store,
-    user: UserId,
+    (user, month): (UserId, Month),
     present: Option<TeamId>,
+    now: Instant,
     days: &mut [Wanted],
 ) {
     for (team, key) in allowances(days, present) {
@@ -41,12 +44,76 @@ pub(super) fn release(
         let brief =
             ended.filter(|(it, left_at)| left_at.ms_since(it.joined_at) <= UNDO_TERMS_WITHIN_MS);
         let joined = brief.and_then(|(it, _)| it.joined_index.0).unwrap_or(0);
+        let left = keys::LEFT_TEAMS
+            .get(store, (month, user))
+            .unwrap_or_default();
         for wanted in days.iter_mut().filter(|it| !it.is_restored) {
-            if !wanted.has_begun || index_of(wanted.last.number()) < joined {
+            let was_member = left
+                .iter()
+                .any(|(it, at)| *it == team && wanted.begins <= *at);
+            if wanted.begins > now || index_of(wanted.last.number()) < joined && !was_member {
                 wanted.day.charges.retain(|it| it.allowance != key);
             }
         }
     }
+}
+
+/// Charges time that is added afterwards, by the booking of this log index, to the team that the member was in then. Returns whether
+/// there is any.
+pub(super) fn charge_late(
+    store: &dyn Store,
+    month: Month,
+    left: &[(TeamId, Instant)],
+    (terms, budget): (&Terms, &mut Budget),
+    days: &mut [Wanted],
+    Occasion { stamp, cause, .. }: Occasion<'_>,
+) -> bool {
+    let index = match cause {
+        Cause::Booked(index) => index,
+        Cause::Other => stamp.index,
+        Cause::NewTerms | Cause::Refund => return false,
+    };
+    let mut has_any = false;
+    for wanted in days.iter_mut().filter(|it| !it.is_restored) {
+        let indexes = index_of(wanted.first.number())..=index_of(wanted.last.number());
+        let then = left.iter().find(|(_, at)| wanted.booked_until <= *at);
+        let Some((team, _)) =
+            then.filter(|(it, _)| Some(*it) != terms.team && indexes.contains(&index))
+        else {
+            continue;
+        };
+        let terms = Terms {
+            team: Some(*team),
+            team_allowances: team_grant(store, *team, month)
+                .map_or_else(Vec::new, |it| it.allowances),
+            ..terms.clone()
+        };
+        // The plan and the passes are as they are now, and the team takes the present one's place between them.
+        let mut then = settlement::budget(store, month, &terms, &[], &Quantities::new());
+        then.0.retain(|it| it.key.source != Source::Plan);
+        let others = budget
+            .0
+            .iter()
+            .filter(|it| !matches!(it.key.source, Source::Team(_)));
+        then.0.extend(others.cloned());
+        then.0.sort_by_key(|it| match it.key.source {
+            Source::Plan => 0,
+            Source::Team(_) => 1,
+            Source::Pass(_) => 2,
+        });
+        let before = wanted.day.charges.clone();
+        settlement::charge_all(
+            &mut then,
+            std::slice::from_mut(wanted),
+            &terms,
+            cause,
+            stamp,
+        );
+        let after = std::mem::replace(&mut wanted.day.charges, before);
+        budget.replace(&mut wanted.day, after);
+        has_any = true;
+    }
+    has_any
 }
 
 /// Divides the time again into what the team's amount includes and overage. `own` is the member's part of the stored sums.

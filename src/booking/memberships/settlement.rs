@@ -116,7 +116,9 @@ pub(crate) fn settle(
         Some(stored) if cause != Cause::NewTerms => stored.terms.clone(),
         _ => terms_by_history(store, user, month),
     };
-    if stored.is_none() && !terms.has_allowances() && saved.is_empty() {
+    let left = is_by_date.then(|| keys::LEFT_TEAMS.get(store, (month, user)));
+    let left = left.flatten().unwrap_or_default();
+    if stored.is_none() && !terms.has_allowances() && saved.is_empty() && left.is_empty() {
         return Settlement::default();
     }
     if is_by_date && cause == Cause::NewTerms && stored.as_ref().is_some_and(|it| it.terms == terms)
@@ -136,10 +138,23 @@ pub(crate) fn settle(
     let mut budget = budget(store, month, &terms, &passes, &own.charges);
     if saved.is_empty() || !saved::restore(&mut budget, &mut days, &terms, saved) {
         if is_by_date && cause == Cause::NewTerms {
-            former_teams::release(store, user, terms.team, &mut days);
+            former_teams::release(store, (user, month), terms.team, stamp.now, &mut days);
         }
+        let occasion = Occasion {
+            stamp,
+            cause,
+            saved,
+        };
+        let is_late = former_teams::charge_late(
+            store,
+            month,
+            &left,
+            (&terms, &mut budget),
+            &mut days,
+            occasion,
+        );
         charge_all(&mut budget, &mut days, &terms, cause, stamp);
-        if is_by_date && !matches!(cause, Cause::Booked(_)) {
+        if is_late || is_by_date && !matches!(cause, Cause::Booked(_)) {
             former_teams::cover(store, month, terms.team, &before, &mut days);
         }
     }
@@ -239,7 +254,13 @@ pub(crate) fn budget(
 
 /// Days that lose time give it back first, so that a moved booking finds what it had. Then the days that gain time are charged, and
 /// then the others move to what has become free.
-fn charge_all(budget: &mut Budget, days: &mut [Wanted], terms: &Terms, cause: Cause, stamp: Stamp) {
+pub(super) fn charge_all(
+    budget: &mut Budget,
+    days: &mut [Wanted],
+    terms: &Terms,
+    cause: Cause,
+    stamp: Stamp,
+) {
     let standing = |it: &Wanted| Standing {
         team: terms.team,
         is_over: it.is_over,
@@ -273,7 +294,7 @@ fn charge_all(budget: &mut Budget, days: &mut [Wanted], terms: &Terms, cause: Ca
                 }
                 day.pass_minutes[kind as usize] =
                     day.pass_minutes[kind as usize].saturating_add(added);
-                day.booked_index = index;
+                day.booked_index = day.booked_index.max(index);
             }
             day.pass_minutes[kind as usize] = new.min(day.pass_minutes[kind as usize]);
             (shrinks, grows) = (shrinks || new < old, grows || added > 0);

@@ -2,7 +2,7 @@
 //!
 //! A change of plan, team or allowances holds from the start of the current month. The former value is stored under the month before,
 //! so the value for any month is the first one stored under that month or a later one, and else the present one. New
-//! allowances that begin with the next month leave the former ones under the current month.
+//! terms that begin with the next month leave the former ones under the current month.
 
 use super::{allowance::Allowance, plan::MembershipPlan, team::Team};
 use crate::{
@@ -88,7 +88,8 @@ pub struct Access {
 
 impl Grant {
     /// All terms of a plan, as far as a format stores them.
-    pub(crate) fn of_plan(plan: &MembershipPlan, format: u32) -> Grant {
+    #[must_use]
+    pub fn of_plan(plan: &MembershipPlan, format: u32) -> Grant {
         Grant {
             access: Added(format::stores_sales(format).then(|| Access::of(plan))),
             ..plan.clone().into()
@@ -98,6 +99,22 @@ impl Grant {
     #[must_use]
     pub fn charges_like(&self, other: &Grant) -> bool {
         (&self.allowances, self.charges_guests) == (&other.allowances, other.charges_guests)
+    }
+
+    /// Takes over a change from `old` to `new` that leaves allowances and kinds alone, so that it does not bring the next month's
+    /// forward. Returns whether it is such a change.
+    pub(crate) fn take_other_changes(&mut self, old: &Grant, new: &Grant) -> bool {
+        let [before, after] = [old, new].map(|it| it.access.0.clone().unwrap_or_default());
+        let is_other = old.charges_like(new) && before.kinds == after.kinds;
+        if let Some(own) = self.access.0.as_mut().filter(|_| is_other) {
+            if (&before.spaces, &before.zones) != (&after.spaces, &after.zones) {
+                (own.spaces, own.zones) = (after.spaces, after.zones);
+            }
+            if before.hours_per_month != after.hours_per_month {
+                own.hours_per_month = after.hours_per_month;
+            }
+        }
+        is_other
     }
 }
 
@@ -221,6 +238,20 @@ pub(crate) fn default_plan_in(store: &dyn Store, month: Month) -> Option<Members
 pub fn plan_grant(store: &dyn Store, id: MembershipPlanId, month: Month) -> Option<Grant> {
     let former = keys::FORMER_PLAN.first_from(store, id, month);
     former.or_else(|| keys::MEMBERSHIP_PLAN.get(store, id).map(Grant::from))
+}
+
+/// The plan that decides what can be booked in the current month or a later one. New terms may wait for the next month.
+pub(crate) fn plan_in_force(
+    store: &dyn Store,
+    id: MembershipPlanId,
+    month: Month,
+    format: u32,
+) -> Option<MembershipPlan> {
+    if format::stores_sales(format) {
+        plan_as_of(store, id, month)
+    } else {
+        keys::MEMBERSHIP_PLAN.get(store, id)
+    }
 }
 
 /// As [`plan_grant`], with all of the plan's terms.

@@ -9,7 +9,7 @@ use crate::{
         pass::Pass,
         plan::MembershipPlan,
         team::{FormerMember, Team, TeamInvitation},
-        terms::default_plan,
+        terms::{default_plan, plan_in_force},
     },
     spaces::layout::Desk,
     statistics::Month,
@@ -48,9 +48,19 @@ pub fn desks_of_owner(store: &dyn Store, user: UserId) -> Vec<Desk> {
 
 /// The plan that a user books under in the current month or a later one: their own, their next or the default plan.
 #[must_use]
-pub fn plan_in_month(store: &dyn Store, user: UserId, month: Month) -> Option<MembershipPlan> {
+pub fn plan_in_month(
+    store: &dyn Store,
+    user: UserId,
+    month: Month,
+    format: u32,
+) -> Option<MembershipPlan> {
     let own = keys::USER.get(store, user)?.plan_in(month);
-    membership_plan(store, own.or_else(|| default_plan(store, month))?)
+    plan_in_force(
+        store,
+        own.or_else(|| default_plan(store, month))?,
+        month,
+        format,
+    )
 }
 
 #[must_use]

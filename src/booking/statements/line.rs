@@ -125,7 +125,7 @@ pub struct Line {
     pub overage: i64,
     pub from: Option<LocalDate>,
     pub until: Option<LocalDate>,
-    /// The name of a plan or a pass, or the label of a desk.
+    /// The name of a plan, a team or a pass, or the label of a desk.
     pub note: Option<String>,
     /// The closed month that it corrects.
     pub corrects: Option<Month>,

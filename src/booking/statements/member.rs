@@ -2,7 +2,7 @@
 
 use super::{
     line::{Item, Line, Payer, PayerMonth},
-    sales::{SoldPass, archived_on},
+    sales::SoldPass,
 };
 use crate::{
     View,
@@ -51,6 +51,9 @@ pub fn lines_now(
             && let Some(sold) = sold(pass)
         {
             sold.describe(&mut line);
+        }
+        if let Item::TeamShare(team) = line.item {
+            line.note = team_grant(store, team, month).map(|it| it.name.into());
         }
         lines.push(line);
     }
@@ -131,29 +134,31 @@ fn plans(
     lines
 }
 
-/// A desk that is archived stays assigned, but is not invoiced any longer.
+/// A desk that follows another within a month takes its place, so the earlier one counts no month.
 fn assigned_desks(store: &dyn Store, user: &User, month: Month) -> Vec<Line> {
     let mut lines = Vec::new();
     for mut it in keys::ASSIGNED_DESK.all_of(store, user.id) {
-        if let Some(desk) = it
-            .period
-            .until
-            .is_none()
-            .then(|| keys::DESK.get(store, it.desk))
-            .flatten()
+        if it.period.until.is_none()
+            && let Some(desk) = keys::DESK.get(store, it.desk)
         {
-            it.period.until = archived_on(store, &desk);
             (it.kind, it.label) = (desk.kind(), desk.label);
         }
-        lines.extend(
-            it.period
-                .line(Item::AssignedDesk(it.desk), month)
-                .map(|line| Line {
-                    kinds: Kinds::from_iter([it.kind]),
-                    note: Some(it.label.into()),
-                    ..line
-                }),
-        );
+        let line = it.period.line(Item::AssignedDesk(it.desk), month);
+        lines.extend(line.map(|line| Line {
+            kinds: Kinds::from_iter([it.kind]),
+            note: Some(it.label.into()),
+            ..line
+        }));
+    }
+    lines.sort_by_key(|it| (it.from, it.until.is_none(), it.until));
+    for at in 0..lines.len() {
+        let (kinds, from) = (lines[at].kinds, lines[at].from);
+        let has_ended = |it: &&mut Line| {
+            it.used > 0 && it.kinds == kinds && it.until.is_some() && it.until <= from
+        };
+        if let Some(earlier) = lines[..at].iter_mut().find(has_ended) {
+            earlier.used = 0;
+        }
     }
     lines
 }

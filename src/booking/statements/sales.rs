@@ -85,13 +85,12 @@ pub(crate) struct AssignedDesk {
     pub(crate) changed_at: Instant,
 }
 
-/// The date in UTC on which a desk or its space was archived.
-pub(crate) fn archived_on(store: &dyn Store, desk: &Desk) -> Option<LocalDate> {
-    let archived = desk
-        .archived
-        .0
-        .or_else(|| keys::SPACE.get(store, desk.space)?.archived.0)?;
-    LocalDate::from_days(archived.at.day().number())
+/// An archived desk stays assigned, but is not invoiced.
+pub(crate) fn is_archived(store: &dyn Store, desk: &Desk) -> bool {
+    desk.is_archived()
+        || keys::SPACE
+            .get(store, desk.space)
+            .is_none_or(|it| it.is_archived())
 }
 
 /// The changes of a member's own plan within a month.

@@ -70,7 +70,7 @@ pub(crate) fn member_month(view: &ReadView<'_>, id: UserId, month: Option<Month>
     let named = |next: NextPlan| {
         (
             next.from,
-            query::plan_in_month(view.store, id, next.from).map(|it| it.name),
+            query::plan_in_month(view.store, id, next.from, view.format).map(|it| it.name),
         )
     };
     let with_team = |next: NextTeam| {
@@ -100,8 +100,8 @@ pub(crate) fn time_that_fits_ms(
     date: LocalDate,
 ) -> Option<u64> {
     let month = Month::of(date);
-    let capped =
-        query::plan_in_month(view.store, user, month).filter(|it| it.hours_per_month.is_some());
+    let capped = query::plan_in_month(view.store, user, month, view.format)
+        .filter(|it| it.hours_per_month.is_some());
     let under_cap =
         capped.and_then(|plan| plan.left_ms(query::booked_in_month_ms(view.store, user, month)));
     let minutes = balance::minutes_that_fit(view.store, user, kind, date);

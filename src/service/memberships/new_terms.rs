@@ -9,10 +9,10 @@ use mesto_booking::{
     ids::{MembershipPlanId, TeamId, UserId},
     memberships::{
         MembershipCommand,
-        allowance::{Allowance, Unit},
+        allowance::Allowance,
         balance::charged_days,
-        charges::{Cover, Source, quantities},
-        terms::{Timing, default_plan, plan_grant, team_grant},
+        charges::{AllowanceKey, Cover, quantities},
+        terms::{Grant, Timing, default_plan, plan_as_of, plan_grant, team_grant},
     },
     query,
     spaces::calendar::LocalDate,
@@ -59,7 +59,7 @@ pub struct Past {
     /// The plan of the month, if the member has had it before today.
     pub plan: Option<String>,
     /// Minutes or days, by who pays and by whether they are overage.
-    pub charges: BTreeMap<(Source, Unit, bool), u32>,
+    pub charges: BTreeMap<(AllowanceKey, bool), u32>,
 }
 
 impl Past {
@@ -69,7 +69,7 @@ impl Past {
         for ((key, cover), quantity) in quantities(days.iter().filter(|it| it.date < today)) {
             *past
                 .charges
-                .entry((key.source, key.unit, cover != Cover::Included))
+                .entry((key, cover != Cover::Included))
                 .or_default() += quantity;
         }
         past
@@ -92,11 +92,14 @@ impl Service {
         let read = self.read_local(|view| {
             let month = Month::of(timing(view)?.today);
             let grant = |month| match owner {
-                Owner::Plan(id) => plan_grant(view.store, id, month),
+                Owner::Plan(id) => Some(Grant::of_plan(
+                    &plan_as_of(view.store, id, month)?,
+                    view.format,
+                )),
                 Owner::Team(id) => team_grant(view.store, id, month),
             };
             let now = grant(month)?;
-            (!now.charges_like(&grant(month.next())?)).then_some((month, now.allowances))
+            (now != grant(month.next())?).then_some((month, now.allowances))
         });
         Ok(read?.value)
     }
@@ -225,7 +228,14 @@ fn check_effects(
                     new.plan = old
                         .plan
                         .as_ref()
-                        .and_then(|_| query::plan_in_month(after.store, user.id, Month::of(today)))
+                        .and_then(|_| {
+                            query::plan_in_month(
+                                after.store,
+                                user.id,
+                                Month::of(today),
+                                after.format,
+                            )
+                        })
                         .map(|it| it.name.into());
                 }
                 (old != new).then_some(Effect {

@@ -396,8 +396,9 @@ fn cells(
     let viewer = view.caller.map(|caller| caller.user);
     // Staff also book for others, whose plans differ.
     let member = view.caller.filter(|caller| !caller.manages(space.id));
-    let plan =
-        member.and_then(|member| query::plan_in_month(view.store, member.user, Month::of(days.0)));
+    let plan = member.and_then(|member| {
+        query::plan_in_month(view.store, member.user, Month::of(days.0), view.format)
+    });
     let is_in_plan = |desk: &Desk| {
         plan.as_ref().is_none_or(|plan| plan.allows(viewer, desk))
             && !member.is_some_and(|it| is_kept_from(view.store, it.user, desk))

@@ -107,7 +107,8 @@ impl Statement {
 
     /// The outside customers who have something to invoice.
     pub fn customers(&self) -> impl Iterator<Item = &Entry> {
-        self.all_customers().filter(|it| !it.figures.lines.is_empty())
+        self.all_customers()
+            .filter(|it| !it.figures.lines.is_empty())
     }
 
     pub(super) fn all_customers(&self) -> impl Iterator<Item = &Entry> {

@@ -57,7 +57,7 @@ pub struct MemberUsage {
     /// [`UserId::NOBODY`] for the bookings without a member.
     pub id: UserId,
     pub contact: Contact,
-    /// The plan that the member has now.
+    /// The plan of that month.
     pub plan: Option<Name>,
     /// The team of that month.
     pub team: Option<(TeamId, Name)>,
@@ -122,7 +122,7 @@ impl Service {
                 members.push(MemberUsage {
                     id,
                     contact,
-                    plan: None,
+                    plan: figures.plan,
                     team,
                     used,
                     lines,
@@ -145,13 +145,6 @@ impl Service {
                 used,
                 lines: Vec::new(),
             });
-        }
-        for some in members.chunks_mut(query::MAX_PAGE_ITEMS) {
-            self.read_local(|view| {
-                for member in some {
-                    member.plan = query::plan_of_user(view.store, member.id).map(|it| it.name);
-                }
-            })?;
         }
         sort_by_name(&mut members, MemberUsage::email);
         let teams = by_team(&statement, &members);

@@ -69,10 +69,10 @@ impl Entry<'_> {
                 || plan.future_members.0.is_some()
                 || self.is_default_plan(plan.id);
             let [before, after] = [&old, &plan].map(|it| Grant::of_plan(it, self.stamp.format));
-            if id.is_some() && format::has_allowances(self.stamp.format) {
-                self.keep_grant(&keys::FORMER_PLAN, plan.id, &before, &after);
-            }
-            if is_in_use && !before.charges_like(&after) {
+            let has_new_charges = id.is_some()
+                && format::has_allowances(self.stamp.format)
+                && self.keep_grant(&keys::FORMER_PLAN, plan.id, &before, &after);
+            if is_in_use && has_new_charges {
                 self.resettle(
                     Affected::Plan(Some(plan.id)),
                     self.first_month_of_terms(),

@@ -77,13 +77,13 @@ impl Entry<'_> {
             self.begin_team_period(team.id);
             return Ok(team);
         }
-        self.keep_grant(
+        let has_new_charges = self.keep_grant(
             &keys::FORMER_TEAM,
             team.id,
             &old.clone().into(),
             &team.clone().into(),
         );
-        if team.allowances != old.allowances {
+        if has_new_charges {
             self.resettle(Affected::Team(team.id), self.first_month_of_terms(), None);
         }
         self.retry_waits_later((team.zones == old.zones).then_some(team.id));
@@ -160,6 +160,9 @@ impl Entry<'_> {
         if kept.is_none() {
             self.begin_new_terms(user, from);
             self.withdraw_team_invitations_to(user, [user.team(), team]);
+            if is_by_date {
+                self.record_leaving(user.id, old, team, from);
+            }
             if let Some(old) = old {
                 keys::MEMBER_OF_TEAM.remove(self.store, (old.team, user.id));
                 self.count_team_members(old.team, |members| members - 1);
@@ -183,6 +186,27 @@ impl Entry<'_> {
             team,
             is_manager,
         });
+    }
+
+    /// Keeps the list of the teams that a user has left in a month. Going back at once takes the entry off it.
+    fn record_leaving(
+        &mut self,
+        user: UserId,
+        old: Option<TeamMembership>,
+        new: Option<TeamId>,
+        month: Month,
+    ) {
+        let now = self.now();
+        let is_recent = |at| now.ms_since(at) <= UNDO_TERMS_WITHIN_MS;
+        let mut left = keys::LEFT_TEAMS
+            .get(self.store, (month, user))
+            .unwrap_or_default();
+        left.retain(|(team, at)| Some(*team) != new || !is_recent(*at));
+        left.extend(
+            old.filter(|it| !is_recent(it.joined_at))
+                .map(|it| (it.team, now)),
+        );
+        keys::LEFT_TEAMS.put_unless_default(self.store, (month, user), &left);
     }
 
     /// A new membership, or the one that has just ended by mistake.

@@ -51,40 +51,32 @@ impl Entry<'_> {
             .expect("the cluster's time is within the calendar")
     }
 
-    /// Keeps the former terms of a plan or a team for the months to which its new ones do not apply.
+    /// Keeps the former terms of a plan or a team for the months to which its new ones do not apply. Returns whether a month has other
+    /// allowances than it had.
     pub(super) fn keep_grant<A: Part + Copy>(
         &mut self,
         history: &Table<(A, Month), Grant>,
         id: A,
         old: &Grant,
         new: &Grant,
-    ) {
+    ) -> bool {
         let month = self.month();
         if !format::stores_sales(self.stamp.format) {
-            return history.keep_before(self.store, id, month, old);
+            history.keep_before(self.store, id, month, old);
+            return !old.charges_like(new);
         }
         history.keep_last_month(self.store, id, month, old.clone());
-        let in_force = history
+        let mut in_force = history
             .get(self.store, (id, month))
             .unwrap_or_else(|| old.clone());
-        // A new name does not bring the next month's allowances forward.
-        if (self.postponed().is_some() || old.charges_like(new)) && !in_force.charges_like(new) {
-            let Grant {
-                allowances,
-                charges_guests,
-                ..
-            } = in_force;
-            history.put(
-                self.store,
-                (id, month),
-                &Grant {
-                    allowances,
-                    charges_guests,
-                    ..new.clone()
-                },
-            );
+        in_force.name = new.name.clone();
+        let is_kept = self.postponed().is_some() || in_force.take_other_changes(old, new);
+        if is_kept && in_force != *new {
+            history.put(self.store, (id, month), &in_force);
+            !old.charges_like(new)
         } else {
             history.delete(self.store, (id, month));
+            !old.charges_like(new) || !in_force.charges_like(new)
         }
     }
 

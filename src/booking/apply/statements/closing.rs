@@ -112,6 +112,9 @@ impl Entry<'_> {
             || months.closing.is_some_and(|it| it.after.is_some()) && month == months.first_open()
         {
             keys::CHANGED_MONTH.put(self.store, (payer, month), &(payer, month));
+            if let Payer::Member(user) = payer {
+                self.keep_name_for_correction(user, months.first_open());
+            }
         }
     }
 

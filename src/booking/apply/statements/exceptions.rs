@@ -4,17 +4,23 @@ use crate::{
     apply::Entry,
     authorization::own_booking,
     bookings::{booking::Booking, info::NewInfo, origin::Origin},
-    command::Placement,
+    command::{Actor, Placement},
     format::Added,
-    ids::{BookingId, DeskId, UserId},
-    instant::MINUTE_MS,
-    keys,
+    ids::{BookingId, DeskId, UserId, index_of},
+    instant::{DAY_MS, MINUTE_MS},
+    keys::{
+        self,
+        timer::{Timer, TimerKind},
+    },
     ledger::EventKind,
-    memberships::{balance, month::Booked, settlement::Cause},
+    memberships::{balance, month::Booked, settlement::Cause, terms::Terms},
     reply::{Invalid, Kind, Refusal},
     statements::Exception,
     text::Notice,
 };
+
+/// An older date is a mistyped year.
+const MAX_VISIT_AGE_DAYS: u64 = 180;
 
 impl Entry<'_> {
     /// A booking whose waiver the caller may change. An anonymous one is charged only as part of a sum.
@@ -27,7 +33,7 @@ impl Entry<'_> {
         if booking.is_anonymous() && !booking.is_guest()
             || booking.has_no_host() && self.is_former_guest(&booking)
         {
-            return Err(Refusal::NotFound(Kind::User));
+            return Err(Refusal::Invalid(Invalid::WaiverOfAnonymous));
         }
         Ok(booking)
     }
@@ -63,9 +69,10 @@ impl Entry<'_> {
         self.set_waiver(&mut booking, None);
         if !booking.is_anonymous() {
             for month in Booked::from(&booking).months() {
+                // A pass that was given after the booking does not pay for it.
                 self.settle_undoing(
                     (booking.user, month),
-                    Cause::Booked(self.stamp.index),
+                    Cause::Booked(index_of(id.number())),
                     |it| it.waived == Some(id),
                 );
             }
@@ -78,11 +85,21 @@ impl Entry<'_> {
             .as_ref()
             .map_or(Exception::WaiverRemoved, |_| Exception::Waived);
         let (minutes, reason) = waiver.unzip();
-        if self.keeps_info(booking) {
-            let mut info = keys::booking_info::get(self.store, booking);
-            (info.waiver_reason, booking.info) = (Added(reason), Added(Some(())));
-            keys::booking_info::put(self.store, booking, &info);
+        if reason.is_some() && !self.keeps_info(booking) {
+            // The payer is erased already, so nothing else would erase a reason that names them.
+            let days = keys::SETTINGS
+                .get_or_default(self.store)
+                .guest_retention_days();
+            let due = self.now().plus_ms(u64::from(days) * DAY_MS);
+            self.arm(Timer {
+                due,
+                kind: TimerKind::WaiverReasonExpires,
+                id: booking.id.number(),
+            });
         }
+        let mut info = keys::booking_info::get(self.store, booking);
+        (info.waiver_reason, booking.info) = (Added(reason), Added(Some(())));
+        keys::booking_info::put(self.store, booking, &info);
         booking.waived_minutes = Added(minutes);
         self.commit_waiver(booking);
         self.record(
@@ -92,6 +109,48 @@ impl Entry<'_> {
                 what,
             },
         );
+    }
+
+    pub(in crate::apply) fn expire_waiver_reason(&mut self, id: BookingId) {
+        if let Some(booking) = keys::BOOKING
+            .get(self.store, id)
+            .filter(|it| !self.keeps_info(it))
+        {
+            self.erase_booking_info(&booking);
+        }
+    }
+
+    /// A visit must have begun, and be in a month that can still be charged rightly.
+    fn check_visit(&self, user: Option<UserId>, placement: &Placement) -> Result<(), Invalid> {
+        let (starts, month) = (placement.interval.starts(), placement.month());
+        if starts > self.now() {
+            return Err(Invalid::VisitAhead);
+        }
+        if self.now().ms_since(starts) > MAX_VISIT_AGE_DAYS * DAY_MS {
+            return Err(Invalid::VisitTooOld);
+        }
+        let caller = match self.actor {
+            Actor::Member(id) => Some(id),
+            _ => None,
+        };
+        let Some(user) = user
+            .or(caller)
+            .and_then(|it| keys::USER.get(self.store, it))
+        else {
+            return Ok(());
+        };
+        let terms = Terms::of(self.store, &user, month);
+        if month < user.first_month() && (terms.plan.is_some() || terms.team.is_some()) {
+            return Err(Invalid::VisitBeforeAccount);
+        }
+        // The sums do not say which dates are paid for.
+        if keys::ANONYMOUS_SUMS
+            .get(self.store, (month, user.id))
+            .is_some()
+        {
+            return Err(Invalid::VisitInAnonymousMonth);
+        }
+        Ok(())
     }
 
     pub(super) fn book_as_exception(
@@ -107,8 +166,9 @@ impl Entry<'_> {
             .ok_or(Refusal::NotFound(Kind::Desk))?
             .space;
         self.require_staff_of(space)?;
-        if is_visit && placement.interval.starts() > self.now() {
-            return Err(Refusal::Invalid(Invalid::VisitAhead));
+        if is_visit {
+            self.check_visit(for_user, placement)
+                .map_err(Refusal::Invalid)?;
         }
         // Nobody is invited to a meeting that has happened.
         if is_visit && info.as_ref().is_some_and(|it| it.attendees.0.is_some()) {

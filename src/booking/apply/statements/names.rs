@@ -3,6 +3,7 @@
 //! A timer looks at the names daily, so a change of the setting reaches all of them within a day.
 
 use crate::{
+    accounts::account::UserStatus,
     apply::Entry,
     bookings::booking::Booking,
     format,
@@ -47,6 +48,22 @@ impl Entry<'_> {
             }
         }
         self.expire_names(user);
+    }
+
+    /// Gives an erased account's name, if one is still kept, to the month of a correction: the first open one, or the next while that
+    /// is being closed. The daily timer takes it from the one without a line.
+    pub(super) fn keep_name_for_correction(&mut self, user: UserId, first_open: Month) {
+        if keys::USER
+            .get(self.store, user)
+            .is_none_or(|it| it.status != UserStatus::Erased)
+        {
+            return;
+        }
+        if let Some((_, contact)) = keys::INVOICE_NAME.all_of(self.store, user).pop() {
+            for month in [first_open, first_open.next()] {
+                keys::INVOICE_NAME.put(self.store, (user, month), &(month, contact.clone()));
+            }
+        }
     }
 
     pub(in crate::apply) fn expire_names(&mut self, user: UserId) {

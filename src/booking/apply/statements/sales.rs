@@ -132,10 +132,11 @@ impl Entry<'_> {
     }
 
     pub(in crate::apply) fn begin_assignment(&mut self, user: UserId, desk: &Desk) {
-        if !self.stores_sales() {
+        if !self.stores_sales() || sales::is_archived(self.store, desk) {
             return;
         }
         let (recorded_on, period) = match self.last_assignment(user, desk) {
+            Some(it) if it.period.until.is_none() => return,
             Some(it) if self.can_take_back(it.period.until, it.changed_at) => (
                 it.recorded_on,
                 Period {
@@ -166,9 +167,19 @@ impl Entry<'_> {
         if is_new && is_by_staff {
             return keys::ASSIGNED_DESK.delete(self.store, (user, (desk.id, it.recorded_on)));
         }
-        let archived = sales::archived_on(self.store, desk);
-        let until = archived.or(Some(self.today()));
+        let until = Some(self.today());
         self.save_assigned_desk(user, desk, it.recorded_on, Period { until, ..it.period });
+    }
+
+    /// Call this once a desk or its space is archived or restored.
+    pub(in crate::apply) fn follow_archiving(&mut self, desk: &Desk) {
+        match desk.owner().filter(|_| self.stores_sales()) {
+            Some(user) if sales::is_archived(self.store, desk) => {
+                self.end_assignment(user, desk, false);
+            }
+            Some(user) => self.begin_assignment(user, desk),
+            None => {}
+        }
     }
 
     pub(in crate::apply) fn begin_team_period(&mut self, team: TeamId) {

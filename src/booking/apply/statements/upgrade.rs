@@ -5,9 +5,14 @@ use crate::{
     apply::Entry,
     bookings::booking::Booking,
     ids::{PassId, TeamId, UserId},
+    instant::Instant,
     keys,
     memberships::{
-        balance, charged_time::parts, charges::Source, month::Booked, team::FormerMember,
+        balance,
+        charged_time::parts,
+        charges::Source,
+        month::{self, Booked},
+        team::FormerMember,
     },
     spaces::calendar::LocalDate,
     statements::{
@@ -60,7 +65,9 @@ impl Entry<'_> {
             }
             // Earlier months keep their lines, so an assignment counts from this one.
             for desk in crate::query::desks_of_owner(self.store, user.id) {
-                if self.last_assignment(user.id, &desk).is_none() {
+                if self.last_assignment(user.id, &desk).is_none()
+                    && !sales::is_archived(self.store, &desk)
+                {
                     let period = Period {
                         first: self.month(),
                         from: None,
@@ -101,6 +108,14 @@ impl Entry<'_> {
                         spans.push((team, month));
                     }
                 }
+            }
+        }
+        // An import fills months from before the account, by the terms of its first.
+        if !spans.is_empty() {
+            let booked = month::booked_from(self.store, user.id, Month::in_utc_at(Instant::EPOCH));
+            for month in booked.into_iter().filter(|it| *it < user.first_month()) {
+                let settled = keys::SETTLED_MONTH.get(self.store, (month, user.id));
+                spans.extend(settled.and_then(|it| Some((it.terms.team?, month))));
             }
         }
         spans.sort_unstable();

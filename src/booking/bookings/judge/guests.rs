@@ -32,7 +32,7 @@ impl Hosting {
             (count < usize::from(max)).then_some(()).ok_or(refusal)
         };
         if self.has_member_limits {
-            let plan = crate::query::plan_in_month(store, host, month);
+            let plan = crate::query::plan_in_month(store, host, month, view.format);
             if plan.is_some_and(|plan| !plan.allows(Some(host), desk)) {
                 return Err(Refusal::NotInPlan);
             }

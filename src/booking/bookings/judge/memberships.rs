@@ -7,6 +7,7 @@ use crate::{
     ids::UserId,
     instant::{HOUR_MS, Interval},
     keys,
+    memberships::terms::plan_in_force,
     memberships::{
         balance::{self, PROPOSED, Proposal},
         charges::Cover,
@@ -56,7 +57,8 @@ impl Case<'_> {
             ids = [ids[0].or(defaults[0]), ids[1].or(defaults[1])];
         }
         (ids != [None, None] || user.team().is_some() || user.next_team.0.is_some()).then(|| {
-            let plans = ids.map(|id| keys::MEMBERSHIP_PLAN.get(self.store, id?));
+            let plans = [(ids[0], month), (ids[1], month.next())]
+                .map(|(id, month)| plan_in_force(self.store, id?, month, self.format));
             Box::new(Membership { plans })
         })
     }

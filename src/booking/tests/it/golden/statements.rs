@@ -89,5 +89,5 @@ fn the_commands_and_events_keep_their_bytes() {
 fn the_records_keep_their_bytes() {
     let world = crate::released::statements::world();
     Golden::open("statements_stored")
-        .pin_records(&world.store, |byte| (0xd8..=0xef).contains(&byte));
+        .pin_records(&world.store, |byte| (0xd8..=0xf0).contains(&byte));
 }
