@@ -82,7 +82,7 @@ fn dates(locale: &Locale, line: &Line) -> Markup {
         date.map(|it| locale.t_with(id, &[("date", locale.short_date(it).into())]))
     };
     let not_counted =
-        (line.item == Item::Plan && line.used == 0).then(|| locale.t("statement-former-plan"));
+        (line.unit.is_none() && line.used == 0).then(|| locale.t("statement-former-plan"));
     let all = [
         date("statement-from", line.from),
         date("pass-until", line.until),
@@ -93,16 +93,17 @@ fn dates(locale: &Locale, line: &Line) -> Markup {
 }
 
 /// The lines of the month itself, such as "Desks: 8 days / 10 days". A plan or a team has one only for its dates.
-pub(crate) fn own(locale: &Locale, lines: &[Line]) -> Markup {
+pub(crate) fn own<'a>(locale: &Locale, lines: impl IntoIterator<Item = &'a Line>) -> Markup {
     let is_shown = |it: &&Line| {
         it.corrects.is_none()
             && (!matches!(it.item, Item::Plan | Item::Team) || it.from.or(it.until).is_some())
     };
     html! {
-        @for line in lines.iter().filter(is_shown) { div.user-text data-item=(line.item.name()) {
+        @for line in lines.into_iter().filter(is_shown) { div.user-text data-item=(line.item.name()) {
             (subject(locale, line))
             @if line.unit.is_some() && !matches!(line.item, Item::PassGiven(_)) { ": " (amount(locale, line, line.used)) }
             @if matches!(line.item, Item::PlanAllowance | Item::TeamAllowance) { " / " (limit(locale, line)) }
+            @if matches!(line.item, Item::TeamShare(_)) { " " (overage(locale, Overage::of([line]))) }
             (dates(locale, line))
         } }
     }
@@ -157,7 +158,7 @@ pub(crate) fn card(locale: &Locale, statement: &Statement, entry: Option<&Entry>
                 div {
                     @if let Some(plan) = &figures.plan { p.user-text { strong { (plan) } } }
                     (own(locale, &figures.lines))
-                    @let over = Overage::of(&figures.lines);
+                    @let over = Overage::of(figures.invoiced());
                     @if !over.is_none() { p { (locale.t("statement-overage")) ": " (overage(locale, over)) } }
                 }
             } @else { p { (locale.t("statement-nothing")) } }

@@ -4,7 +4,10 @@ use axum::{body::Body, http::Response};
 use maud::{Markup, html};
 use mesto_service::memberships::new_terms::{Effects, Past};
 
-use super::{allowances::quantity, month_name};
+use super::{
+    allowances::{kinds, quantity},
+    month_name,
+};
 use crate::shared::{
     context::PageContext,
     form::{Form, NEXT_MONTH, TERMS_FROM, THIS_MONTH},
@@ -33,9 +36,9 @@ pub(crate) fn without_asking() -> (&'static str, String) {
 fn past(locale: &Locale, past: &Past, other: &Past) -> Markup {
     html! {
         @if past.plan != other.plan { div.user-text { strong { (past.plan.clone().unwrap_or_else(|| locale.t("membership-no-plan"))) } } }
-        @for ((source, unit, is_overage), amount) in &past.charges { div {
-            @let source = locale.t(&format!("allowance-of-{}", source.name()));
-            (quantity(locale, *unit, *amount)) " "
+        @for ((key, is_overage), amount) in &past.charges { div {
+            @let source = locale.t(&format!("allowance-of-{}", key.source.name()));
+            (kinds(locale, key.kinds)) ": " (quantity(locale, key.unit, *amount)) " "
             @if *is_overage { span.tag.bad { (locale.t("statement-overage")) " (" (source) ")" } } @else { span.tag.free { (source) } }
         } }
         @if past.charges.is_empty() && !other.charges.is_empty() { div { (locale.t("terms-not-charged")) } }

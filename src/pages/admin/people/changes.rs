@@ -30,6 +30,8 @@ use crate::{
     },
 };
 
+use super::team_value;
+
 async fn account(admin_ctx: &AdminContext, user: &str) -> Result<User, Failure> {
     let service = admin_ctx.ctx.service();
     let found = read(|consistency| service.user(&admin_ctx.admin, consistency, user));
@@ -43,6 +45,8 @@ fn request(form: &Form, old: &User) -> UserChangeRequest {
     let changed = |name, now: Option<String>| sent(name).filter(|typed| *typed != now);
     let role = form.text("role");
     let (kind, space) = role.split_once(':').unwrap_or((&role, ""));
+    // A box that was ticked for the old team says nothing about the new one.
+    let keeps_tick = form.optional("was_manager").is_none() || form.text("team") == team_value(old);
     UserChangeRequest {
         role: match kind {
             "member" => Some(RoleBody::Member),
@@ -71,7 +75,7 @@ fn request(form: &Form, old: &User) -> UserChangeRequest {
         manages_team: form
             .all("manages_team")
             .last()
-            .map(|it| it == "yes" && sent("team") != Some(None)),
+            .map(|it| it == "yes" && keeps_tick && sent("team") != Some(None)),
         cancel_bookings: form.optional("cancel_bookings").map(|_| true),
         display_name: changed("display_name", old.display_name.clone().map(String::from)),
         email: changed("email", old.email.clone().map(String::from)).map(Option::unwrap_or_default),

@@ -87,6 +87,7 @@ pub(super) fn card(ctx: &PageContext, member: &MemberDetails, can_change: bool) 
                     (new_terms::choice(ctx, None))
                     button { (locale.t("team-set")) }
                     input type="hidden" name="manages_team" value="no";
+                    @if is_manager { input type="hidden" name="was_manager" value="yes"; }
                     label.check { input type="checkbox" name="manages_team" value="yes" checked[is_manager]; span { (locale.t("team-manages")) } }
                 }))
             } @else if user.team().is_some() { p.user-text { (locale.t("team")) ": " (team_name(ctx, user.team(), &member.teams)) } }

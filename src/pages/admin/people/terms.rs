@@ -100,6 +100,14 @@ pub(crate) async fn notice(
             None => ("person-team", team_name(ctx, new.team(), &teams), None),
         }
     };
+    let is_withdrawn = (old.plan, old.team) == (new.plan, new.team)
+        && from.is_none()
+        && new.version != old.version;
+    let id = if is_withdrawn {
+        "person-next-withdrawn"
+    } else {
+        id
+    };
     let month = from
         .map(|it| month_name(&ctx.locale, it))
         .unwrap_or_default();

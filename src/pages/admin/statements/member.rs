@@ -10,7 +10,7 @@ use mesto_booking::{
     },
     spaces::calendar::LocalDate,
 };
-use mesto_service::statements::member::MemberBookings;
+use mesto_service::statements::{member::MemberBookings, read::Entry};
 
 use super::{PATH, waive};
 use crate::{
@@ -56,10 +56,16 @@ pub(crate) async fn show(
     dates.sort_unstable();
     dates.dedup();
     let here = links::with_query(&path, [("month", month.to_string())]);
+    let entry = statement.entries.first();
+    let kept_name = entry
+        .map(Entry::name)
+        .filter(|it| user.email.is_none() && !it.is_empty());
     let main = html! {
-        div.page-head { h1.user-text { (people::link(ctx, user)) } (month_links(locale, &path, month)) }
-        (lines::card(locale, statement, statement.entries.first()))
-        @if dates.is_empty() { p.lead { (locale.t("usage-none")) } } @else {
+        div.page-head { h1.user-text { @if let Some(name) = kept_name { (name) } @else { (people::link(ctx, user)) } } (month_links(locale, &path, month)) }
+        (lines::card(locale, statement, entry))
+        @if dates.is_empty() {
+            @if entry.is_none_or(|it| it.figures.used.is_empty()) { p.lead { (locale.t("usage-none")) } }
+        } @else {
             @if statement.closed_at.is_some() { p.hint { (locale.t("statement-dates-now")) } }
             div.scroll tabindex="0" role="region" aria-label=(locale.t("admin-bookings")) { table.dense.statement {
                 thead { tr { @for id in ["date", "admin-bookings", "statement-charged"] { th scope="col" { (locale.t(id)) } } } }

@@ -6,4 +6,23 @@ pub(super) mod usage;
 pub(super) mod visit;
 pub(crate) mod waive;
 
+use mesto_booking::reply::{Invalid, Refusal};
+use mesto_service::Failure;
+
 const PATH: &str = "/admin/statement";
+
+/// Gives the refusal of a visit or a waiver its own message, at the form's field.
+fn at_field(failure: Failure) -> Failure {
+    let Failure::Refused(refused) = &failure else {
+        return failure;
+    };
+    let (pointer, code) = match refused.refusal {
+        Refusal::Invalid(Invalid::VisitAhead) => ("/date", "ahead"),
+        Refusal::Invalid(Invalid::VisitTooOld) => ("/date", "too_old"),
+        Refusal::Invalid(Invalid::VisitBeforeAccount) => ("/date", "before_account"),
+        Refusal::Invalid(Invalid::VisitInAnonymousMonth) => ("/date", "anonymous"),
+        Refusal::Invalid(Invalid::WaiverOfAnonymous) => ("/reason", "anonymous"),
+        _ => return failure,
+    };
+    Failure::field(pointer, code, refused.refusal.to_string())
+}

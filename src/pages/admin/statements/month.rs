@@ -7,7 +7,7 @@ use mesto_booking::{
     ids::TeamId,
     settings::{RetentionChange, USUAL_INVOICE_NAMES_DAYS},
     statements::{
-        line::{Overage, Payer},
+        line::{Item, Line, Overage, Payer},
         used::Used,
     },
     statistics::Month,
@@ -119,7 +119,7 @@ pub(crate) async fn show(admin_ctx: AdminContext, RawQuery(query): RawQuery) -> 
             @if let Some(team) = named { div.banner { div { (lines::own(locale, &team.figures.lines)) } (lines::overage(locale, Overage::of(&team.figures.lines))) } }
             @if offset == 0 { (lines::corrections(locale, statement.entries.iter().filter(is_found), |it| payer(locale, month, it))) }
             @if rows.is_empty() { p.lead { (locale.t("empty-filtered")) } } @else {
-                (table(locale, &title, statement, &rows, offset))
+                (table(locale, &title, (statement, team), &rows, offset))
                 (pager(ctx, &url, offset, PAGE, rows.len()))
             }
             @if offset == 0 && !by_team && !customers.is_empty() { (customer_table(locale, month, &customers)) }
@@ -149,7 +149,7 @@ fn status(ctx: &PageContext, statement: &Statement, waiting: Option<Month>) -> M
     html! {
         @if statement.closed_at.is_some() { p.hint { (locale.t("statement-closed-why")) } }
         @else if !statement.has_ended {
-            p.hint { (locale.t("statement-hint")) @if let Some(month) = waiting { " " a href=(path_of(month)) { (with_month("statement-waits", month)) } } }
+            p.hint { (locale.t("statement-hint")) @if ctx.service().has_statements() { " " (locale.t("problem-month-not-ended-why")) } @if let Some(month) = waiting { " " a href=(path_of(month)) { (with_month("statement-waits", month)) } } }
         } @else if ctx.service().has_statements() {
             details.card #close {
                 summary { (with_month("statement-close", statement.month)) "…" }
@@ -187,11 +187,11 @@ fn payer(locale: &Locale, month: Month, entry: &Entry) -> Markup {
     }
 }
 
-/// The rows are all members, or all teams.
+/// The rows are all members, or all teams. A team's overage is in its own row, and its page leaves out what other teams pay.
 fn table(
     locale: &Locale,
     title: &str,
-    statement: &Statement,
+    (statement, team): (&Statement, Option<TeamId>),
     rows: &[&Entry],
     offset: usize,
 ) -> Markup {
@@ -208,7 +208,9 @@ fn table(
     };
     let mut total = Used::default();
     rows.iter().for_each(|it| total.absorb(&used(it)));
-    let overage = Overage::of(rows.iter().flat_map(|it| &it.figures.lines));
+    let overage = Overage::of(rows.iter().flat_map(|it| it.figures.invoiced()));
+    let is_shown =
+        |it: &&Line| !matches!((it.item, team), (Item::TeamShare(own), Some(team)) if own != team);
     let headings = if of_team(rows[0]).is_some() {
         ["team", "team-members"]
     } else {
@@ -226,8 +228,8 @@ fn table(
                         @let names = figures.plan.iter().chain(figures.team.iter().map(|(_, name)| name));
                         td.user-text { (Vec::from_iter(names.map(Name::as_str)).join(" · ")) }
                     }
-                    td { (lines::overage(locale, Overage::of(&figures.lines))) }
-                    td { (lines::own(locale, &figures.lines)) }
+                    td { (lines::overage(locale, Overage::of(figures.invoiced()))) }
+                    td { (lines::own(locale, figures.lines.iter().filter(is_shown))) }
                     td { (booked_kinds(locale, &used(entry))) }
                 } }
             }

@@ -197,7 +197,7 @@ pub(crate) async fn record(
     match recorded.await {
         Ok(response) => Ok(response),
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form_problem(super::at_field(failure), ctx, &form)?;
             show(&staff_ctx, &space, &|name| form.text(name), Some(&problem)).await
         }
     }

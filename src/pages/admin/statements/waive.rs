@@ -140,7 +140,7 @@ pub(crate) async fn submit(
                 .at(ctx, return_page(&back), ""))
         }
         Err(failure) => {
-            let problem = form_problem(failure, ctx, &form)?;
+            let problem = form_problem(super::at_field(failure), ctx, &form)?;
             question(&staff_ctx, &id, &back, Some((&form, &problem))).await
         }
     }
