@@ -337,3 +337,53 @@ async fn staff_are_offered_overage_after_a_refusal_and_an_upgraded_owner_the_nam
             .contains("names-offer")
     );
 }
+
+#[tokio::test]
+async fn a_plan_that_gains_rooms_next_month_has_none_until_then() {
+    let club = late_in_march().await;
+    club.change("plans/anna", json!({"kinds": ["desk"]})).await;
+    let mut root = admin(&club.app).await;
+    let page = format!("/admin/plans/{}", id_of(&club, "plans/anna").await);
+    let mut form = root
+        .open(&page)
+        .await
+        .form(&page)
+        .fill("terms_from", "next");
+    form.fields
+        .extend(["desk", "room"].map(|it| ("kinds".to_owned(), it.to_owned())));
+    assert_eq!(root.submit(&form).await.status, 303);
+    club.change("plans/anna", json!({"hours_per_month": 99}))
+        .await;
+    club.try_book("anna", &club.room, "03-30", (9, 10))
+        .await
+        .is_problem(409, "not_in_plan");
+    club.book("anna", &club.room, "04-01", (9, 10)).await;
+}
+
+#[tokio::test]
+async fn a_manager_who_is_moved_manages_no_other_team_and_its_page_has_only_its_own_hours() {
+    let club = Club::new(&["anna"]).await;
+    club.team(&["anna"], &[with_overage(hours(1, "room"))])
+        .await;
+    club.set("anna", json!({"manages_team": true})).await;
+    club.book("anna", &club.room, "03-04", (9, 12)).await;
+    let beta = succeeded(club.admin_post("teams", &json!({"name": "Beta"})).await);
+    let beta = beta["id"].as_str().expect("an id");
+    club.go_to("03-20", 9).await;
+    let (mut root, anna) = (admin(&club.app).await, page_of(&club, "anna").await);
+    let form = root.open(&anna).await.form_with(&anna, "team");
+    root.submit(&form.fill("team", beta).fill("terms_from", "this"))
+        .await;
+    let account = club.read("users/anna@example.com").await;
+    assert_eq!(account["manages_team"], false, "{account}");
+    let page = root
+        .open(&format!("/admin/statement?team={beta}"))
+        .await
+        .text;
+    assert!(
+        page.contains("anna@example.com") && !page.contains("tag bad"),
+        "{page}"
+    );
+    let page = root.open("/admin/statement").await.text;
+    assert!(page.contains("(team, Acme)"), "{page}");
+}

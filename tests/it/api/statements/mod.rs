@@ -2,6 +2,7 @@
 
 mod closing;
 mod exceptions;
+mod late_changes;
 mod new_terms;
 mod sales;
 mod upgrade;

@@ -57,3 +57,16 @@ async fn a_month_of_format_8_keeps_its_lines_through_the_upgrade_and_the_closing
         ["carl correction 0 over -1 plan_allowance 03"]
     );
 }
+
+#[tokio::test]
+async fn an_imported_month_of_format_8_keeps_the_line_of_a_team_that_paid_nothing() {
+    let club = Club::in_format(8, &["anna"]).await;
+    club.team(&["anna"], &[hours(2, "room")]).await;
+    club.plan("anna", &[days(5, "desk")]).await;
+    club.import("anna", "D", &["02-09"]).await;
+    let lines = ["Acme team_allowance 0/2", "anna plan_allowance 1/5"];
+    assert_eq!(club.lines_with("02", "allowance").await, lines);
+    club.app.replica.set_format(NEWEST);
+    succeeded(club.close("02").await);
+    assert_eq!(club.lines_with("02", "allowance").await, lines);
+}
