@@ -169,7 +169,12 @@ pub(crate) fn settle(
     }
     let after = quantities(days.iter().map(|it| &it.day));
     let is_frozen = false;
-    match (has_sums || !after.is_empty()).then_some(SettledMonth { terms, is_frozen }) {
+    // An erased account's month does not follow later edits of its plan, so its terms stay even without charges.
+    let has_own_terms =
+        || is_by_date && stored.is_some() && terms != terms_by_history(store, user, month);
+    match (has_sums || !after.is_empty() || has_own_terms())
+        .then_some(SettledMonth { terms, is_frozen })
+    {
         new if new == stored => {}
         Some(new) => keys::SETTLED_MONTH.put(store, (month, user), &new),
         None => keys::SETTLED_MONTH.delete(store, (month, user)),

@@ -140,7 +140,10 @@ impl Entry<'_> {
             return Ok(());
         };
         let terms = Terms::of(self.store, &user, month);
-        if month < user.first_month() && (terms.plan.is_some() || terms.team.is_some()) {
+        // An import may have shown that the membership is older than the account.
+        let was_member =
+            month >= user.first_month() || crate::query::has_charges(self.store, user.id, month);
+        if !was_member && (terms.plan.is_some() || terms.team.is_some()) {
             return Err(Invalid::VisitBeforeAccount);
         }
         // The sums do not say which dates are paid for.

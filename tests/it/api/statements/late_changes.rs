@@ -189,3 +189,18 @@ async fn the_usage_of_a_past_month_has_that_months_plan() {
         "anna"
     );
 }
+
+#[tokio::test]
+async fn an_erased_members_month_keeps_its_terms_through_a_waiver() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[with_overage(hours(2, "room"))]).await;
+    let booking = club.book("anna", &club.room, "03-04", (9, 11)).await;
+    club.go_to("03-20", 9).await;
+    club.erase("anna").await;
+    let smaller = json!({"allowances": [with_overage(hours(0, "room"))]});
+    club.change("plans/anna", smaller).await;
+    club.waive(&booking).await;
+    club.remove_waiver(&booking).await;
+    let lines = club.lines_with("03", "allowance").await;
+    assert_eq!(lines, ["anna plan_allowance 2/2"]);
+}
