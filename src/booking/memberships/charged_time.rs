@@ -63,9 +63,11 @@ impl Booked {
 #[must_use]
 pub fn parts(mut bookings: Vec<Booked>, month: Month, format: u32) -> Vec<Part> {
     bookings.sort_unstable_by_key(|it| (it.interval, it.id));
-    let (mut parts, mut used_guests) = (Vec::new(), BTreeSet::new());
+    let (mut parts, mut used_guests) = (Vec::with_capacity(bookings.len()), BTreeSet::new());
+    let mut charged = Vec::new();
     for booking in &bookings {
-        let mut charged = Vec::from_iter(booking.unwaived());
+        charged.clear();
+        charged.extend(booking.unwaived());
         if booking.released_index.is_some() && format::charges_by_date(format) {
             let others = bookings.iter().filter(|it| it.replaces(booking));
             let others = others.filter(|it| !it.is_guest || used_guests.insert(it.id));

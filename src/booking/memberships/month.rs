@@ -80,7 +80,7 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<Booked> {
         others_ending_after(store, user, around.starts()).filter(|(_, at)| at.overlaps(around));
     let others = others.filter_map(|(id, _)| keys::BOOKING.get(store, id));
     all.extend(others.map(|booking| Booked::from(&booking)));
-    all.retain(|it| it.days_in(month).next().is_some());
+    all.retain(|it| Month::of(it.local.date) == month || it.days_in(month).next().is_some());
     all
 }
 

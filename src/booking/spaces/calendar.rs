@@ -87,6 +87,9 @@ impl LocalDate {
     /// Returns the date `days` days later, if it is before the year 10000.
     #[must_use]
     pub fn plus_days(self, days: u32) -> Option<LocalDate> {
+        if days == 0 {
+            return Some(self);
+        }
         // As above, the other way round: from the day with this number, counted from 1 March of the year 0.
         let number = self.days_since_epoch().checked_add(days)? + 719_468;
         let (century, of_century) = (number / 146_097, number % 146_097);
