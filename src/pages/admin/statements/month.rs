@@ -187,7 +187,8 @@ fn payer(locale: &Locale, month: Month, entry: &Entry) -> Markup {
     }
 }
 
-/// The rows are all members, or all teams. A team's overage is in its own row, and its page leaves out what other teams pay.
+/// The rows are all members, or all teams. A team's overage counts in its own row and on its own page, which leaves
+/// out what other teams pay.
 fn table(
     locale: &Locale,
     title: &str,
@@ -208,9 +209,10 @@ fn table(
     };
     let mut total = Used::default();
     rows.iter().for_each(|it| total.absorb(&used(it)));
-    let overage = Overage::of(rows.iter().flat_map(|it| it.figures.invoiced()));
     let is_shown =
         |it: &&Line| !matches!((it.item, team), (Item::TeamShare(own), Some(team)) if own != team);
+    let counts = |it: &&Line| !matches!(it.item, Item::TeamShare(own) if Some(own) != team);
+    let overage = Overage::of(rows.iter().flat_map(|it| &it.figures.lines).filter(counts));
     let headings = if of_team(rows[0]).is_some() {
         ["team", "team-members"]
     } else {
@@ -228,7 +230,7 @@ fn table(
                         @let names = figures.plan.iter().chain(figures.team.iter().map(|(_, name)| name));
                         td.user-text { (Vec::from_iter(names.map(Name::as_str)).join(" · ")) }
                     }
-                    td { (lines::overage(locale, Overage::of(figures.invoiced()))) }
+                    td { (lines::overage(locale, Overage::of(figures.lines.iter().filter(counts)))) }
                     td { (lines::own(locale, figures.lines.iter().filter(is_shown))) }
                     td { (booked_kinds(locale, &used(entry))) }
                 } }
