@@ -142,6 +142,10 @@ export const alone = {
       await page.waitForURL(/plan=/);
       await click(page.locator("[data-select-all]"));
       await click(page.getByRole("button", { name: "No plan" }));
+      // On the first of a month no day is over, and nothing is asked.
+      const apply = page.getByRole("button", { name: "Apply to all of" });
+      await apply.or(toast(page, `for ${shown} people`)).waitFor();
+      if (await apply.isVisible()) await click(apply);
       await toast(page, `for ${shown} people`).waitFor();
     });
     assert.equal(await onPlan(), before - shown);
