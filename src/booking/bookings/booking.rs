@@ -128,7 +128,7 @@ impl Booking {
         self.waived_minutes.0.is_some()
     }
 
-    /// What is left of its waiver once a part stays behind at its old desk.
+    /// The rest of its waiver once a part stays behind at its old desk.
     pub(crate) fn waiver_after(&self, used: Option<Interval>) -> Option<u16> {
         let used = used.map_or(0, |it| it.length_ms() / MINUTE_MS);
         let left = u64::from(self.waived_minutes.0?).checked_sub(used)?;

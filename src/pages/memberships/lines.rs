@@ -44,7 +44,7 @@ fn limit(locale: &Locale, line: &Line) -> String {
     )
 }
 
-/// What a line is for, such as "Rooms (team)".
+/// The subject of a line, such as "Rooms (team)".
 fn subject(locale: &Locale, line: &Line) -> String {
     let (kinds, note) = (
         kinds(locale, line.kinds),

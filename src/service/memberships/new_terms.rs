@@ -37,7 +37,7 @@ pub enum TermsStart {
     NextMonth,
 }
 
-/// What new terms would do to the days that are over.
+/// The effects of new terms on the days that are over.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Effects {
     pub month: Month,

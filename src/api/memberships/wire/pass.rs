@@ -30,7 +30,7 @@ pub struct NewPass {
     #[serde(default)]
     #[schema(format = Date)]
     pub expires_on: Option<String>,
-    /// What the statement calls it.
+    /// Its name on the statement.
     #[serde(default)]
     #[schema(min_length = 1, max_length = 100, example = "Week ticket")]
     pub name: Option<String>,
@@ -44,7 +44,7 @@ pub struct PassBody {
     pub id: String,
     /// The id of its user.
     pub user: String,
-    /// What the statement calls it.
+    /// Its name on the statement.
     pub name: Option<String>,
     /// The unit of the numbers.
     pub unit: UnitBody,

@@ -14,7 +14,7 @@ use crate::{
     wire::{Fields, show_utc},
 };
 
-/// What is to be invoiced for a month.
+/// The lines to invoice for a month.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct StatementBody {
     /// The local month.
