@@ -25,7 +25,7 @@ pub(super) struct History {
     pub(super) no_shows: BTreeMap<BookingId, bool>,
     /// The months in which a booking may have become anonymous, so that they cannot be recounted.
     pub(super) anonymous: BTreeSet<Month>,
-    /// Who made each booking, also once it is anonymous.
+    /// The user of each booking, also once it is anonymous.
     pub(super) owners: BTreeMap<BookingId, UserId>,
     was_in_tokyo: bool,
 }
