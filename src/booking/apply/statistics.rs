@@ -10,7 +10,7 @@ use crate::{
     reply::{Outcome, Refusal},
     spaces::{
         layout::Space,
-        recount::{MAX_STEP_BOOKINGS, Progress, Step},
+        recount::{self, MAX_STEP_BOOKINGS, Progress, Step},
     },
     statistics::{Counts, Month},
 };
@@ -71,7 +71,9 @@ impl Entry<'_> {
         }
         for (id, starts, local) in step.starts.iter().copied() {
             // A booking that has moved since was placed by the new time zone.
-            let old = keys::BOOKING.get(self.store, id);
+            let old = keys::BOOKING
+                .get(self.store, id)
+                .filter(|it| !recount::keeps_date(it, self.view()));
             if let Some(old) = old.filter(|it| it.space == space && it.interval.starts() == starts)
             {
                 self.commit_local_start(&old, local);

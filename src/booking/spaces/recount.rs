@@ -1,11 +1,14 @@
 //! The recount after a change of a space's time zone.
 //!
-//! Allowances, usage and statistics find a booking's month by its stored local start, which a new time zone makes wrong. `apply`
-//! has no time-zone data, so it only notes that a recount is due. A proposer then goes through all bookings in order of id, and
+//! Allowances, usage and statistics find a booking's month by its stored local start, which a new time zone makes wrong for those that have not begun.
+//! `apply` has no time-zone data, so it only notes that a recount is due. A proposer then goes through all bookings in order of id, and
 //! sends the new local starts in steps. A step that repeats another, or that belongs to an earlier change, does nothing.
 
 use super::calendar::LocalStart;
 use crate::{
+    View,
+    bookings::booking::Booking,
+    format,
     ids::{BookingId, SpaceId},
     instant::Instant,
 };
@@ -13,6 +16,12 @@ use serde::{Deserialize, Serialize};
 
 /// The most bookings that one step changes.
 pub const MAX_STEP_BOOKINGS: usize = 250;
+
+/// Whether a booking stays on its local date, because it has begun and may have been invoiced.
+#[must_use]
+pub fn keeps_date(booking: &Booking, view: View<'_>) -> bool {
+    format::stores_sales(view.format) && booking.interval.starts() <= view.now
+}
 
 /// How far a recount has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -6,7 +6,7 @@ use mesto_booking::{
     Command,
     format::Since,
     query,
-    spaces::recount::{MAX_STEP_BOOKINGS, Progress, Step},
+    spaces::recount::{MAX_STEP_BOOKINGS, Progress, Step, keeps_date},
 };
 
 use super::schedule::Schedule;
@@ -36,7 +36,10 @@ fn next_step(view: &ReadView<'_>, from: Progress) -> Option<Step> {
     let bookings = query::bookings_oldest(view.store, from.done, STEP_RECORDS);
     let last = bookings.last().filter(|_| bookings.len() == STEP_RECORDS);
     let (mut reached, mut starts) = (last.map(|booking| booking.id), Vec::new());
-    for booking in bookings.iter().filter(|it| it.space == space.id) {
+    for booking in bookings
+        .iter()
+        .filter(|it| it.space == space.id && !keeps_date(it, view.judged()))
+    {
         let at = booking.interval.starts();
         let local = schedule
             .clock(at)

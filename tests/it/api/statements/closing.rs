@@ -103,18 +103,3 @@ async fn a_large_month_is_closed_in_steps_with_every_payer() {
         ["gil correction -1 outside_guest 03"]
     );
 }
-
-#[tokio::test]
-async fn a_new_time_zone_moves_an_hour_out_of_a_closed_month_by_a_correction() {
-    let club = Club::new(&["anna"]).await;
-    club.book("anna", &club.desk, "03-31", (22, 23)).await;
-    club.go_to("04-05", 9).await;
-    succeeded(club.close("03").await);
-    club.change("spaces/berlin", json!({"time_zone": "Asia/Tokyo"}))
-        .await;
-    assert_eq!(club.lines("03").await, ["anna unlimited 1"]);
-    assert_eq!(
-        club.lines("04").await,
-        ["anna unlimited 1", "anna correction -1 unlimited 03"]
-    );
-}
