@@ -178,7 +178,7 @@ pub enum Invalid {
     )]
     VisitBeforeAccount,
     #[error("the member's bookings of that month are anonymous, so a date could be charged twice")]
-    VisitInAnonymousMonth,
+    AnonymousMonth,
     #[error("the booking is anonymous, and can no longer be waived")]
     WaiverOfAnonymous,
 }
@@ -228,7 +228,7 @@ impl Invalid {
             Invalid::VisitAhead
             | Invalid::VisitTooOld
             | Invalid::VisitBeforeAccount
-            | Invalid::VisitInAnonymousMonth => "starts_at",
+            | Invalid::AnonymousMonth => "starts_at",
             Invalid::WaiverOfAnonymous => "reason",
             Invalid::Questions | Invalid::QuestionOptions | Invalid::QuestionText => "questions",
             Invalid::Attendees | Invalid::AttendeesOutsideRoom => "attendees",

@@ -104,6 +104,7 @@ impl Entry<'_> {
             keys::booking_info::put(self.store, &booking, &info);
         }
         self.commit(&mut booking);
+        self.restore_charges(&booking);
         Ok(Outcome::Booking(booking))
     }
 }

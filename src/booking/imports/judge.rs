@@ -16,8 +16,8 @@ use crate::{
     ids::{SpaceId, UserId},
     instant::Instant,
     keys,
-    memberships::team::MAX_TEAMS,
-    reply::{Kind, Refusal},
+    memberships::{anonymous, team::MAX_TEAMS},
+    reply::{Invalid, Kind, Refusal},
     spaces::layout::Desk,
     store::Store,
 };
@@ -213,6 +213,15 @@ impl Importer {
         let admitted = case.admit()?;
         if row.interval.ends() > view.now {
             admission.check_people(row.desk, &placement)?;
+        } else if format::stores_sales(view.format)
+            && anonymous::hides_paid_dates(
+                view.store,
+                row.user,
+                placement.month(),
+                admitted.desk.kind(),
+            )
+        {
+            return Err(Refusal::Invalid(Invalid::AnonymousMonth));
         }
         Ok(admitted)
     }

@@ -4,6 +4,7 @@
 //! they and the charged dates are reduced to sums.
 
 use super::{
+    allowance::Unit,
     charged_time::{Part, parts},
     charges::{Day, Quantities, quantities},
     month::{self, Booked},
@@ -72,6 +73,21 @@ impl Sums {
             *self.charges.entry(key).or_default() += quantity;
         }
     }
+}
+
+/// Whether a month is reduced to sums that have days charged for a kind. The sums do not say which dates those are.
+pub(crate) fn hides_paid_dates(
+    store: &dyn Store,
+    user: UserId,
+    month: Month,
+    kind: DeskKind,
+) -> bool {
+    let sums = keys::ANONYMOUS_SUMS.get(store, (month, user));
+    sums.is_some_and(|it| {
+        it.charges
+            .keys()
+            .any(|(key, _)| key.unit == Unit::Days && key.kinds.includes(kind))
+    })
 }
 
 /// As [`month::bookings`], with the anonymous ones that are not reduced to sums yet.

@@ -15,6 +15,7 @@ pub mod settlement;
 pub mod team;
 pub mod terms;
 
+pub use self::saved::UNDO_TERMS_WITHIN_MS;
 use self::{allowance::Allowance, pass::PassDetails, plan::PlanChange, team::TeamChange};
 use crate::{
     format::{Added, Since},

@@ -1,4 +1,4 @@
-//! Charges as they were before a change of terms or a waiver, so that an Undo restores them exactly.
+//! Charges as they were before a change of terms, a waiver or a cancellation, so that an Undo restores them exactly.
 //!
 //! Settling again would not do that: who pays depends on the order in which things happened. A change saves the days of its member, and
 //! of the colleagues who take over time that the team gets back. A later change is its Undo if it returns to the same terms.
@@ -16,7 +16,7 @@ use crate::{
 use serde::{Deserialize, Serialize};
 
 /// How long after a change of terms its reversal counts as the correction of a mistake.
-pub(crate) const UNDO_TERMS_WITHIN_MS: u64 = 12 * HOUR_MS;
+pub const UNDO_TERMS_WITHIN_MS: u64 = 12 * HOUR_MS;
 /// The most changes of one member's month that are saved.
 pub(crate) const MAX_CHANGES: usize = 8;
 
@@ -27,8 +27,14 @@ pub(crate) struct Change {
     pub(crate) at: Instant,
     /// The member's terms before it.
     pub(crate) terms: Terms,
-    /// The booking that it waived, if it was no change of terms.
-    pub(crate) waived: Option<BookingId>,
+    pub(crate) action: Action,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Action {
+    NewTerms,
+    Waiver(BookingId),
+    Cancellation(BookingId),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

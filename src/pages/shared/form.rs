@@ -165,7 +165,9 @@ impl Form {
         let terms_start = match self.first(TERMS_FROM) {
             Some(THIS_MONTH) => TermsStart::ThisMonth,
             Some(NEXT_MONTH) => TermsStart::NextMonth,
-            _ => TermsStart::AskFirst,
+            other => other
+                .and_then(|it| it.parse().ok())
+                .map_or(TermsStart::AskFirst, TermsStart::Undo),
         };
         Write {
             terms_start,

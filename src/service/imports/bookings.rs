@@ -132,6 +132,9 @@ impl Resolver for Bookings {
                 let why = "somebody has registered this address and not verified it; import the row again once it is verified";
                 return RowError::new(Field::Email, "unverified_account", why);
             }
+            Refusal::Invalid(why @ mesto_booking::reply::Invalid::AnonymousMonth) => {
+                return RowError::new(Field::Start, "anonymous_month", why.to_string());
+            }
             Refusal::UserAlreadyBooked { .. } => Some(Field::Start),
             Refusal::QuotaExceeded(_) => Some(Field::Guest),
             Refusal::TooLong => Some(Field::End),

@@ -9,7 +9,7 @@ pub mod plans;
 pub mod teams;
 
 use mesto_booking::{
-    Command,
+    Command, Instant,
     format::Since,
     ids::SpaceId,
     memberships::MembershipCommand,
@@ -39,6 +39,10 @@ pub(crate) fn all_spaces(view: &ReadView<'_>) -> Vec<Space> {
 
 /// Today's date in each space that is in use.
 pub(crate) fn local_dates(view: &ReadView<'_>) -> impl Iterator<Item = LocalDate> {
+    local_dates_at(view, view.now)
+}
+
+fn local_dates_at(view: &ReadView<'_>, at: Instant) -> impl Iterator<Item = LocalDate> {
     let in_use = all_spaces(view).into_iter().filter(|it| !it.is_archived());
-    in_use.map(|it| LocalTime::of(view.now, &it.details.time_zone).date)
+    in_use.map(move |it| LocalTime::of(at, &it.details.time_zone).date)
 }

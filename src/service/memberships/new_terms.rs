@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use mesto_booking::{
-    Actor, Command, View,
+    Actor, Command, Instant, View,
     accounts::account::User,
     format::{self, Added},
     ids::{MembershipPlanId, TeamId, UserId},
     memberships::{
-        MembershipCommand,
+        MembershipCommand, UNDO_TERMS_WITHIN_MS,
         allowance::Allowance,
         balance::charged_days,
         charges::{AllowanceKey, Cover, quantities},
@@ -20,7 +20,7 @@ use mesto_booking::{
     statistics::Month,
 };
 
-use super::{local_dates, plans::plan_named, teams::first_moment};
+use super::{local_dates, local_dates_at, plans::plan_named, teams::first_moment};
 use crate::{Admin, Failure, ReadView, Service};
 
 /// The most members that a warning lists, and the most that it looks at.
@@ -35,6 +35,8 @@ pub enum TermsStart {
     /// This month, unless that changes days that are over. Then the write fails with [`Failure::NewTerms`].
     AskFirst,
     NextMonth,
+    /// The Undo of a change that was made in this month. It begins there, even if the month has ended in the last hours.
+    Undo(Month),
 }
 
 /// The effects of new terms on the days that are over.
@@ -104,6 +106,12 @@ impl Service {
         Ok(read?.value)
     }
 
+    /// The month in which new terms begin now. `None` without a space.
+    #[must_use]
+    pub fn month_of_terms(&self) -> Option<Month> {
+        self.read_local(|view| month_at(view, view.now)).ok()?.value
+    }
+
     /// The month and the date for a command's [envelope](mesto_booking::Envelope).
     pub(crate) fn calendar_for(
         &self,
@@ -119,6 +127,12 @@ impl Service {
             let Some(mut timing) = timing(view) else {
                 return Ok(Default::default());
             };
+            if let TermsStart::Undo(month) = start
+                && month.next() == Month::of(timing.today)
+                && Some(month) == month_at(view, view.now.minus_ms(UNDO_TERMS_WITHIN_MS))
+            {
+                timing.today = month.dates().last().unwrap_or(timing.today);
+            }
             let (month, changes_terms) = (Month::of(timing.today), command.changes_terms());
             if changes_terms && start == TermsStart::AskFirst {
                 check_effects(view, actor, timing, vec![command.clone()])?;
@@ -163,6 +177,10 @@ impl Service {
         });
         checked.await?.value
     }
+}
+
+fn month_at(view: &ReadView<'_>, at: Instant) -> Option<Month> {
+    local_dates_at(view, at).max().map(Month::of)
 }
 
 /// `None` without a space.

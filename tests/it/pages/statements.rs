@@ -99,6 +99,43 @@ async fn new_terms_show_what_they_do_to_past_days_and_undo_restores_the_statemen
 }
 
 #[tokio::test]
+async fn an_undo_of_new_terms_reaches_a_month_that_has_ended_since() {
+    let club = late_in_march().await;
+    club.go_to("03-31", 23).await;
+    let (mut root, anna) = (admin(&club.app).await, page_of(&club, "anna").await);
+    let before = [club.lines("03").await, club.lines("04").await];
+    let form = root.open(&anna).await.form_with(&anna, "plan");
+    let sent = root
+        .submit(&form.fill("plan", "").fill("terms_from", "this"))
+        .await;
+    let undo = undo_of(&mut root, &sent).await;
+    assert_ne!(club.lines("03").await, before[0]);
+    club.go_to("04-01", 1).await;
+    root.submit(&undo).await;
+    assert_eq!([club.lines("03").await, club.lines("04").await], before);
+}
+
+#[tokio::test]
+async fn an_undo_of_a_cancellation_restores_the_charges() {
+    let club = Club::new(&["anna", "boris"]).await;
+    club.team(&["anna", "boris"], &[with_overage(hours(2, "room"))])
+        .await;
+    let booking = club.book("anna", &club.room, "03-10", (9, 11)).await;
+    club.book("boris", &club.room, "03-11", (9, 11)).await;
+    club.pass("anna", hours(5, "room")).await;
+    let before = club.lines("03").await;
+    club.cancel("anna", &booking).await;
+    let mut root = admin(&club.app).await;
+    let mut undo = root
+        .open("/admin/users")
+        .await
+        .form_with("/admin/users", "form");
+    undo.action = format!("/bookings/{booking}/undo");
+    root.submit(&undo).await;
+    assert_eq!(club.lines("03").await, before);
+}
+
+#[tokio::test]
 async fn a_plan_for_many_asks_too_and_can_wait_for_the_next_month() {
     let club = late_in_march().await;
     let mut root = admin(&club.app).await;

@@ -34,6 +34,7 @@ impl Entry<'_> {
         {
             return Err(refusal);
         }
+        self.save_for_restoring(&booking);
         Ok(Outcome::Booking(self.cancel_as(
             booking,
             Approval::Withdrawn,

@@ -2,15 +2,18 @@
 
 use crate::{
     apply::Entry,
+    bookings::booking::Booking,
     format,
-    ids::{BookingId, UserId},
+    ids::UserId,
     keys::{
         self,
         timer::{Timer, TimerKind},
     },
     memberships::{
-        month,
-        saved::{Change, MAX_CHANGES, SavedDay, UNDO_TERMS_WITHIN_MS},
+        balance,
+        charges::{Cover, Source},
+        month::{self, Booked},
+        saved::{Action, Change, MAX_CHANGES, SavedDay, UNDO_TERMS_WITHIN_MS},
         settlement::{self, Cause},
     },
     statistics::Month,
@@ -21,10 +24,43 @@ impl Entry<'_> {
     pub(super) fn mark_own_new_terms(&mut self, user: UserId, from: Month) {
         if format::charges_by_date(self.stamp.format) {
             for month in month::booked_from(self.store, user, from) {
-                self.save_charges(user, month, None);
+                self.save_charges(user, month, Action::NewTerms);
             }
         }
         self.mark_new_terms(user, from);
+    }
+
+    /// Call this before one booking is cancelled. While the plan includes everything, charging again gives the same charges.
+    pub(in crate::apply) fn save_for_restoring(&mut self, booking: &Booking) {
+        if !format::charges_by_date(self.stamp.format) {
+            return;
+        }
+        for month in Booked::from(booking).months() {
+            let is_settled = keys::SETTLED_MONTH
+                .get(self.store, (month, booking.user))
+                .is_some();
+            let is_plain = || {
+                let mut charges = balance::charges(self.store, booking.user, month).into_keys();
+                charges.all(|(key, cover)| (key.source, cover) == (Source::Plan, Cover::Included))
+            };
+            if is_settled && !is_plain() {
+                self.save_charges(booking.user, month, Action::Cancellation(booking.id));
+            }
+        }
+    }
+
+    /// Call this once a cancelled booking is restored.
+    pub(in crate::apply) fn restore_charges(&mut self, booking: &Booking) {
+        if !format::charges_by_date(self.stamp.format) {
+            return;
+        }
+        for month in Booked::from(booking).months() {
+            self.settle_undoing(
+                (booking.user, month),
+                Cause::Booked(self.stamp.index),
+                |it| it.action == Action::Cancellation(booking.id),
+            );
+        }
     }
 
     fn changes(&self, user: UserId, month: Month) -> Vec<Change> {
@@ -39,13 +75,8 @@ impl Entry<'_> {
             .filter(|it| it.index == self.stamp.index)
     }
 
-    /// Saves a member's month before this entry changes their terms, or waives a booking.
-    pub(in crate::apply) fn save_charges(
-        &mut self,
-        user: UserId,
-        month: Month,
-        waived: Option<BookingId>,
-    ) {
+    /// Saves a member's month before this entry changes it.
+    pub(in crate::apply) fn save_charges(&mut self, user: UserId, month: Month, action: Action) {
         if self.saved_by_this_entry(user, month).is_some() {
             return;
         }
@@ -62,7 +93,7 @@ impl Entry<'_> {
             index,
             at,
             terms,
-            waived,
+            action,
         });
         keys::RECENT_CHANGES.put(self.store, (user, month), &changes);
         self.save_days(user, month, index, &days);
@@ -99,7 +130,7 @@ impl Entry<'_> {
             .is_none_or(|it| it.terms != terms)
         {
             self.settle_undoing((user, month), Cause::NewTerms, |it| {
-                it.waived.is_none() && it.terms == terms
+                it.action == Action::NewTerms && it.terms == terms
             });
         }
     }

@@ -13,7 +13,7 @@ use crate::{
         timer::{Timer, TimerKind},
     },
     ledger::EventKind,
-    memberships::{balance, month::Booked, settlement::Cause, terms::Terms},
+    memberships::{balance, month::Booked, saved::Action, settlement::Cause, terms::Terms},
     reply::{Invalid, Kind, Refusal},
     statements::Exception,
     text::Notice,
@@ -52,7 +52,7 @@ impl Entry<'_> {
         }
         if !booking.is_anonymous() {
             for month in Booked::from(&booking).months() {
-                self.save_charges(booking.user, month, Some(id));
+                self.save_charges(booking.user, month, Action::Waiver(id));
             }
         }
         self.set_waiver(&mut booking, Some((minutes, reason)));
@@ -73,7 +73,7 @@ impl Entry<'_> {
                 self.settle_undoing(
                     (booking.user, month),
                     Cause::Booked(index_of(id.number())),
-                    |it| it.waived == Some(id),
+                    |it| it.action == Action::Waiver(id),
                 );
             }
         }
@@ -146,12 +146,12 @@ impl Entry<'_> {
         if !was_member && (terms.plan.is_some() || terms.team.is_some()) {
             return Err(Invalid::VisitBeforeAccount);
         }
-        // The sums do not say which dates are paid for.
+        // The sums do not say which dates and no-shows are paid for.
         if keys::ANONYMOUS_SUMS
             .get(self.store, (month, user.id))
             .is_some()
         {
-            return Err(Invalid::VisitInAnonymousMonth);
+            return Err(Invalid::AnonymousMonth);
         }
         Ok(())
     }

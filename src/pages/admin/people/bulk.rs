@@ -165,7 +165,7 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
                 return Err(Failure::Forbidden);
             }
             let mut unkeyed = Write::unkeyed(&ctx.context);
-            if is_postponed {
+            if is_postponed || is_undo && start != TermsStart::AskFirst {
                 unkeyed.terms_start = start;
             }
             let new = write(|| service.change_user(admin, &unkeyed, id, change.clone()))
@@ -218,7 +218,12 @@ pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
                 Vec::from_iter(before.iter().map(|it| it.id.to_string())).join(" "),
             ),
         ],
-        None => undo_plans(&before, is_postponed || !form.all("next_plans").is_empty()),
+        None => {
+            let mut fields =
+                undo_plans(&before, is_postponed || !form.all("next_plans").is_empty());
+            fields.push(crate::memberships::new_terms::undo_field(ctx));
+            fields
+        }
     };
     let notice = Notice::new(text);
     let notice = if before.is_empty() {

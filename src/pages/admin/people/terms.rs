@@ -7,7 +7,7 @@ use super::{name, path, plan_name, plan_value, team_name, team_value};
 use crate::{
     admin::context::AdminContext,
     memberships::{month_name, new_terms},
-    shared::{calls::read, notice::Notice},
+    shared::{calls::read, context::PageContext, notice::Notice},
 };
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -25,10 +25,10 @@ fn yes_or_no(is_so: bool) -> String {
 }
 
 /// The fields that give an account its former plan or team again.
-fn undo(old: &User, new: &User) -> Vec<(&'static str, String)> {
+fn undo(ctx: &PageContext, old: &User, new: &User) -> Vec<(&'static str, String)> {
     let mut fields = vec![
         ("version", new.version.to_string()),
-        new_terms::without_asking(),
+        new_terms::undo_field(ctx),
     ];
     if old.plan != new.plan {
         fields.push(("plan", plan_value(old)));
@@ -120,6 +120,6 @@ pub(crate) async fn notice(
     Ok(if new.version == old.version {
         notice
     } else {
-        notice.undo(path(new), undo(old, new))
+        notice.undo(path(new), undo(ctx, old, new))
     })
 }

@@ -20,7 +20,7 @@ fn at_field(failure: Failure) -> Failure {
         Refusal::Invalid(Invalid::VisitAhead) => ("/date", "ahead"),
         Refusal::Invalid(Invalid::VisitTooOld) => ("/date", "too_old"),
         Refusal::Invalid(Invalid::VisitBeforeAccount) => ("/date", "before_account"),
-        Refusal::Invalid(Invalid::VisitInAnonymousMonth) => ("/date", "anonymous"),
+        Refusal::Invalid(Invalid::AnonymousMonth) => ("/date", "anonymous"),
         Refusal::Invalid(Invalid::WaiverOfAnonymous) => ("/reason", "anonymous"),
         _ => return failure,
     };

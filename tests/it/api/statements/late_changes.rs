@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use crate::api::{
     club::{Club, days, email, hours, succeeded, with_overage},
     fixture::{OPERATOR, Response, delete, post},
+    imports,
 };
 
 impl Club {
@@ -106,6 +107,38 @@ async fn a_visit_is_refused_where_it_would_be_invoiced_wrongly() {
         &club.visit(&club.desk, "04-09", (9, 10)).await,
         "check the year",
     );
+}
+
+#[tokio::test]
+async fn an_import_does_not_charge_a_date_of_an_anonymous_month_again() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[with_overage(days(1, "desk"))]).await;
+    club.book("anna", &club.desk, "03-04", (9, 10)).await;
+    club.change("settings", json!({"anonymize_after_days": 32}))
+        .await;
+    club.go_to("04-10", 9).await;
+    let file = "email,desk,start,end\n\
+        anna@example.com,D,2026-03-04 14:00,2026-03-04 15:00\n\
+        anna@example.com,R,2026-03-04 14:00,2026-03-04 15:00\n";
+    let report = imports::send(&club.app, OPERATOR, "bookings", file.as_bytes()).await;
+    assert!(report.text.contains("anonymous_month"), "{}", report.text);
+    assert_eq!(
+        club.lines("03").await[1..],
+        ["anna plan_allowance 1/1", "anna unlimited 1"]
+    );
+}
+
+#[tokio::test]
+async fn a_new_time_zone_leaves_past_bookings_in_their_month() {
+    let club = Club::new(&["anna"]).await;
+    club.plan("anna", &[with_overage(hours(1, "room"))]).await;
+    club.book("anna", &club.room, "03-31", (16, 18)).await;
+    club.go_to("04-05", 9).await;
+    succeeded(club.close("03").await);
+    let before = [club.lines("03").await, club.lines("04").await];
+    club.change("spaces/berlin", json!({"time_zone": "Pacific/Auckland"}))
+        .await;
+    assert_eq!([club.lines("03").await, club.lines("04").await], before);
 }
 
 #[tokio::test]
