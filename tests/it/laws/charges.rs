@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::{ToSpan, civil::Date, tz::TimeZone};
+use jiff::{ToSpan, civil::Date};
 use mesto_booking::{
     Interval,
     bookings::booking::Booking,
@@ -43,9 +43,9 @@ fn days(world: &World, user: UserId, month: Month) -> Vec<Day> {
         .look(|store| balance::charged_days(store, user, month))
 }
 
-/// Adds up the stored charges of all members.
+/// Adds up the stored charges of all members, and those that their anonymous months had.
 pub(super) fn taken(world: &World) -> Taken {
-    let mut taken = Taken::new();
+    let mut taken = world.history.sums.clone();
     for user in MEMBERS.map(|name| world.user(name).id) {
         for month in months(world) {
             for day in days(world, user, month) {
@@ -78,6 +78,10 @@ pub(super) fn recount(world: &mut World) -> Checked {
         let no_shows = &mut world.history.no_shows;
         no_shows.entry(booking.id).or_insert(charges_no_shows);
     }
+    let named = all.iter().filter(|it| it.user != UserId::NOBODY);
+    let owners = named.map(|it| (it.id, it.user));
+    world.history.owners.extend(owners);
+    note_anonymous_months(world, &all);
     let taken = taken(world);
     let before = std::mem::replace(&mut world.taken, taken.clone());
     for (key @ (_, _, allowance, cover), quantity) in &taken {
@@ -89,12 +93,9 @@ pub(super) fn recount(world: &mut World) -> Checked {
             (key, quantity),
         )?;
     }
-    let named = all.iter().filter(|it| it.user != UserId::NOBODY);
-    let owners = named.map(|it| (it.id, it.user));
-    world.history.owners.extend(owners);
     for user in MEMBERS.map(|name| world.user(name).id) {
         let parts = parts(world, &all, user);
-        for month in months(world).filter(|it| !world.history.anonymous.contains(it)) {
+        for month in months(world) {
             if let Some(terms) = world.history.terms.get(&(user, month)) {
                 let days = days(world, user, month);
                 check_minutes(terms, month, &parts, &days)?;
@@ -106,18 +107,49 @@ pub(super) fn recount(world: &mut World) -> Checked {
     Ok(())
 }
 
+/// The bookings that are charged to a member, anonymous ones too.
+fn charged_to<'a>(world: &World, all: &'a [Booking], user: UserId) -> Vec<&'a Booking> {
+    let history = &world.history;
+    let counts = |it: &&Booking| it.is_active() || history.no_shows.get(&it.id) == Some(&true);
+    let own = all
+        .iter()
+        .filter(|it| history.owners.get(&it.id) == Some(&user));
+    own.filter(counts).collect()
+}
+
+/// Once the last booking of a member's month is anonymous, the month must keep the charges that it had.
+fn note_anonymous_months(world: &mut World, all: &[Booking]) {
+    for user in MEMBERS.map(|name| world.user(name).id) {
+        let own = charged_to(world, all, user);
+        for month in months(world).filter(|_| own.iter().any(|it| it.is_anonymous())) {
+            let touches = |it: &&&Booking| {
+                let ends = [it.interval.starts(), it.interval.ends().minus_ms(1)];
+                ends.map(|at| terms::month_in(terms::zone_of(world, it), at))
+                    .contains(&month)
+                    && !world.history.reduced.contains(&(it.id, month))
+            };
+            let within = Vec::from_iter(own.iter().filter(touches));
+            if !within.is_empty() && within.iter().all(|it| it.is_anonymous()) {
+                world
+                    .history
+                    .reduced
+                    .extend(within.iter().map(|it| (it.id, month)));
+                let charges = world
+                    .taken
+                    .iter()
+                    .filter(|(it, _)| (it.0, it.1) == (user, month));
+                world.history.sums.extend(charges);
+            }
+        }
+    }
+}
+
 /// Cuts a member's bookings at the midnights of their spaces, by the time zone database.
 fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
     let (main, mut parts) = (world.space().id, Parts::new());
-    let counts =
-        |it: &&Booking| it.is_active() || world.history.no_shows.get(&it.id) == Some(&true);
-    let own = Vec::from_iter(all.iter().filter(|it| it.user == user).filter(counts));
+    let own = charged_to(world, all, user);
     for (booking, interval) in charged_time(&own) {
-        let zone = if booking.space == main {
-            world.time_zone()
-        } else {
-            TimeZone::get("Europe/London").expect("a time zone")
-        };
+        let zone = terms::zone_of(world, booking);
         let [starts, ends] =
             [interval.starts(), interval.ends()].map(|it| timestamp(it).to_zoned(zone.clone()));
         let midnight =
@@ -132,8 +164,11 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
                 continue;
             };
             let key = (date.to_string(), booking.kind(), booking.is_guest());
-            parts.entry(key).or_default().push(part);
             let month = key_month(&date.to_string());
+            if world.history.reduced.contains(&(booking.id, month)) {
+                continue;
+            }
+            parts.entry(key).or_default().push(part);
             let terms = world.history.terms.get(&(user, month));
             let is_charged =
                 terms.is_some_and(|it| is_charged(it, booking.kind(), booking.is_guest()));
@@ -316,10 +351,7 @@ fn check_balances(
         };
         let (used, overage) = (count(true, &|_| true), count(false, &|_| true));
         let (name, detail) = (shown.source.name(), (user, month, shown, used, overage));
-        // A pass stays spent when the charges of anonymous bookings are deleted.
-        let has_lost_charges = name == "pass" && !world.history.anonymous.is_empty();
-        let holds = (shown.used == used || has_lost_charges && shown.used > used)
-            && shown.overage == overage;
+        let holds = shown.used == used && shown.overage == overage;
         Law::Totals.require(
             holds,
             format!("the balance of a {name} differs from its charges"),

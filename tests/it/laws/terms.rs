@@ -6,14 +6,15 @@ use jiff::tz::TimeZone;
 use mesto_booking::{
     Instant,
     accounts::account::UserStatus,
+    bookings::booking::Booking,
     ids::{BookingId, UserId},
-    instant::DAY_MS,
     memberships::{settlement, terms::Terms},
     query,
     statistics::Month,
 };
 
 use super::{
+    charges::Taken,
     features::Feature,
     world::{MEMBERS, World, timestamp},
 };
@@ -23,14 +24,18 @@ pub(super) struct History {
     pub(super) terms: BTreeMap<(UserId, Month), Terms>,
     /// Whether each no-show was released while its space charged them.
     pub(super) no_shows: BTreeMap<BookingId, bool>,
-    /// The months in which a booking may have become anonymous, so that they cannot be recounted.
-    pub(super) anonymous: BTreeSet<Month>,
+    /// The bookings of the months that are wholly anonymous, and the charges that those months had then.
+    pub(super) reduced: BTreeSet<(BookingId, Month)>,
+    pub(super) sums: Taken,
+    /// The time zone that dates each booking, and its start then.
+    zones: BTreeMap<BookingId, (Instant, TimeZone)>,
     /// The user of each booking, also once it is anonymous.
     pub(super) owners: BTreeMap<BookingId, UserId>,
+    versions: BTreeMap<BookingId, u32>,
     was_in_tokyo: bool,
 }
 
-fn month_in(zone: TimeZone, at: Instant) -> Month {
+pub(super) fn month_in(zone: TimeZone, at: Instant) -> Month {
     let month = timestamp(at).to_zoned(zone).strftime("%Y-%m").to_string();
     month.parse().expect("a month")
 }
@@ -76,10 +81,33 @@ pub(super) fn follow(world: &mut World) {
             history.terms.insert((user.id, month), terms);
         }
     }
-    if world.has(Feature::Anonymizing) {
-        let last = Month::in_utc_at(world.now().minus_ms(31 * DAY_MS));
-        let months = history.terms.keys().map(|(_, month)| *month);
-        history.anonymous.extend(months.filter(|it| *it <= last));
+    for booking in world.bookings() {
+        let (starts, present) = (booking.interval.starts(), present_zone(world, &booking));
+        let local = timestamp(starts).to_zoned(present.clone());
+        let is_placed_again = i32::from(booking.local.minute)
+            == i32::from(local.hour()) * 60 + i32::from(local.minute());
+        let former = history.zones.get(&booking.id);
+        // A booking that has begun keeps its dates, unless it is changed.
+        let is_changed =
+            is_placed_again && history.versions.get(&booking.id) != Some(&booking.version);
+        if starts > world.now() || is_changed || former.is_none_or(|(at, _)| *at != starts) {
+            history.zones.insert(booking.id, (starts, present));
+        }
+        history.versions.insert(booking.id, booking.version);
     }
     world.history = history;
+}
+
+pub(super) fn present_zone(world: &World, booking: &Booking) -> TimeZone {
+    if booking.space == world.space().id {
+        world.time_zone()
+    } else {
+        TimeZone::get("Europe/London").expect("a time zone")
+    }
+}
+
+/// The time zone by whose dates a booking counts.
+pub(super) fn zone_of(world: &World, booking: &Booking) -> TimeZone {
+    let known = world.history.zones.get(&booking.id);
+    known.map_or_else(|| present_zone(world, booking), |(_, zone)| zone.clone())
 }

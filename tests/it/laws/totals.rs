@@ -1,5 +1,7 @@
 //! Law 5: allowances, usage and statistics equal a recount of the bookings.
 
+use std::collections::BTreeMap;
+
 use jiff::{ToSpan, civil::Date, tz::TimeZone};
 use mesto_booking::{Interval, bookings::booking::Booking, instant::MINUTE_MS};
 use serde_json::Value;
@@ -7,6 +9,7 @@ use serde_json::Value;
 use super::{
     Checked, Law,
     charges::unwaived,
+    terms::zone_of,
     world::{MEMBERS, World, instant, items},
 };
 
@@ -25,8 +28,8 @@ pub(super) async fn recount(world: &mut World) -> Checked {
     world.log.push("recount".to_owned());
     for first in [Date::constant(2026, 3, 1), Date::constant(2026, 4, 1)] {
         let month = first.strftime("%Y-%m").to_string();
-        let here = month_in(first, &world.time_zone());
-        let there = month_in(first, &TimeZone::get("Europe/London").expect("a time zone"));
+        let month_of = |it: &Booking| month_in(first, &zone_of(world, it));
+        let within = BTreeMap::from_iter(all.iter().map(|it| (it.id, month_of(it))));
         let count_minutes = |has_waived: bool, wanted: &dyn Fn(&Booking) -> bool| -> u64 {
             let counted = all.iter().filter(|it| it.is_active() && wanted(it));
             let parts = counted.filter_map(|it| {
@@ -35,7 +38,7 @@ pub(super) async fn recount(world: &mut World) -> Checked {
                 } else {
                     unwaived(it)
                 };
-                time?.intersection(if it.space == main { here } else { there })
+                time?.intersection(within[&it.id])
             });
             parts.map(|part| part.length_ms() / MINUTE_MS).sum()
         };
@@ -102,20 +105,29 @@ pub(super) async fn recount(world: &mut World) -> Checked {
         let total = world.get("operator", path).await?.body["total"].take();
         let begun = Vec::from_iter(
             all.iter()
-                .filter(|it| it.space == main && here.contains(it.interval.starts())),
+                .filter(|it| it.space == main && within[&it.id].contains(it.interval.starts())),
         );
         let count =
             |wanted: fn(&Booking) -> bool| begun.iter().filter(|it| wanted(it)).count() as u64;
         let until_released = begun
             .iter()
             .filter_map(|it| Some(it.released_at?.ms_since(it.interval.starts()) / MINUTE_MS));
+        // The statistics do not divide a booking at the month's end of a former time zone.
+        let has_former_zone = |it: &Booking| zone_of(world, it) != world.time_zone();
+        let whole = begun
+            .iter()
+            .filter(|it| it.is_active() && has_former_zone(it));
         for (name, counted) in [
             ("bookings", count(|it| it.cancelled_at.is_none())),
             ("cancelled", count(|it| it.cancelled_at.is_some())),
             ("no_shows", count(|it| it.released_at.is_some())),
             (
                 "minutes",
-                minutes(&|it| it.space == main) + until_released.sum::<u64>(),
+                minutes(&|it| it.space == main && !has_former_zone(it))
+                    + whole
+                        .map(|it| it.interval.length_ms() / MINUTE_MS)
+                        .sum::<u64>()
+                    + until_released.sum::<u64>(),
             ),
         ] {
             let kind = format!("the statistics differ from a recount in {name}");

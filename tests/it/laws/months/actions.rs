@@ -26,7 +26,8 @@ impl Owner {
             67..69 => self.replace_member().await,
             69..70 => drop(self.assign_desk().await),
             70..74 => self.close().await,
-            74..86 => self.act_and_undo().await,
+            74..85 => self.act_and_undo().await,
+            85..86 => self.move_space().await,
             _ => self.wait().await,
         }
     }
@@ -79,7 +80,7 @@ impl Owner {
         );
         self.must(&format!("DELETE /admin/users/{user}"), Value::Null)
             .await;
-        self.rooms
+        self.sales
             .retain(|_, it| it.member.as_ref() != Some(&user) || it.starts <= now);
         self.add_member().await;
     }
@@ -99,24 +100,27 @@ impl Owner {
             "starts_at": starts.to_string(), "ends_at": (starts + SignedDuration::from_hours(hours)).to_string(),
             "record_visit": is_past, "allow_overage": self.rng.chance(0.5),
         });
-        if let Some(booking) = self.call("POST /bookings", body).await.filter(|_| is_room) {
+        if let Some(booking) = self.call("POST /bookings", body).await {
             let sale = Sale {
-                zone: ZONES[space],
+                space,
+                is_room,
+                is_guest: guest.is_some(),
+                is_no_show: false,
+                zone: self.zones[space],
                 starts,
                 hours,
                 member,
                 is_waived: false,
             };
-            self.rooms.insert(text(&booking["id"]).to_owned(), sale);
+            self.sales.insert(text(&booking["id"]).to_owned(), sale);
         }
     }
 
     async fn import(&mut self) {
-        let (space, member) = (self.rng.index(2), self.pick_member());
+        let (space, member, is_room) = (self.rng.index(2), self.pick_member(), !self.rng.one_in(3));
         let starts =
             self.pick_start(true) - SignedDuration::from_hours(24 * self.rng.pick(&[0, 30]));
-        let row =
-            json!({"user": member, "desk": self.places[space][1], "starts_at": starts.to_string()});
+        let row = json!({"user": member, "desk": self.places[space][usize::from(is_room)], "starts_at": starts.to_string()});
         let report = self
             .must(
                 "POST /admin/bookings/import",
@@ -126,20 +130,24 @@ impl Owner {
         if report["accepted"] == 1 {
             let newest = self.must("GET /admin/bookings?limit=1", Value::Null).await;
             let sale = Sale {
-                zone: ZONES[space],
+                space,
+                is_room,
+                is_guest: false,
+                is_no_show: false,
+                zone: self.zones[space],
                 starts,
                 hours: 1,
                 member: Some(member),
                 is_waived: false,
             };
-            self.rooms
+            self.sales
                 .insert(text(&items(&newest["items"])[0]["id"]).to_owned(), sale);
         }
     }
 
     fn pick_booking(&mut self, is_wanted: impl Fn(&Sale) -> bool) -> Option<String> {
         let all = Vec::from_iter(
-            self.rooms
+            self.sales
                 .iter()
                 .filter(|(_, it)| is_wanted(it))
                 .map(|(id, _)| id),
@@ -152,7 +160,7 @@ impl Owner {
         if let Some(id) = self.pick_booking(|it| it.starts > now) {
             self.must(&format!("POST /bookings/{id}/cancel"), Value::Null)
                 .await;
-            self.rooms.remove(&id);
+            self.sales.remove(&id);
         }
     }
 
@@ -171,7 +179,7 @@ impl Owner {
             .await
             .is_some()
         {
-            self.rooms
+            self.sales
                 .entry(id)
                 .and_modify(|it| it.is_waived = !is_waived);
         } else {
@@ -308,11 +316,26 @@ impl Owner {
         }
     }
 
+    /// A booking that has begun keeps its dates.
+    async fn move_space(&mut self) {
+        let (zone, now) = (*self.rng.pick(&[ZONES[0], "Europe/Lisbon"]), self.now());
+        self.must("PATCH /admin/spaces/space0", json!({"time_zone": zone}))
+            .await;
+        self.zones[0] = zone;
+        for sale in self
+            .sales
+            .values_mut()
+            .filter(|it| it.space == 0 && it.starts > now)
+        {
+            sale.zone = zone;
+        }
+    }
+
     async fn close(&mut self) {
         let month = (self.now() - SignedDuration::from_hours(24 * self.rng.pick(&[1, 28, 28])))
             .strftime("%Y-%m")
             .to_string();
-        let has_ended = ZONES.iter().all(|zone| {
+        let has_ended = self.zones.iter().all(|zone| {
             self.now()
                 .in_tz(zone)
                 .expect("a zone")
@@ -373,5 +396,13 @@ impl Owner {
         }
         self.app.clock.set_ms(until);
         self.token = self.app.access(&email("owner")).await;
+        for (id, sale) in &mut self.sales {
+            let booking = self
+                .app
+                .look(|store| query::booking(store, id.parse().ok()?));
+            sale.is_no_show = booking.is_some_and(|it| it.released_at.is_some());
+            self.seen
+                .extend(sale.is_no_show.then(|| "a no-show".to_owned()));
+        }
     }
 }

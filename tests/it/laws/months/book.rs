@@ -22,8 +22,12 @@ pub(super) const MONTHS: [&str; 9] = [
     "2026-09",
 ];
 
-/// A booking of a room, which every allowance counts in hours.
+/// A booking. Every allowance counts a room in hours, and a desk in days.
 pub(super) struct Sale {
+    pub(super) space: usize,
+    pub(super) is_room: bool,
+    pub(super) is_guest: bool,
+    pub(super) is_no_show: bool,
     pub(super) zone: &'static str,
     pub(super) starts: Timestamp,
     pub(super) hours: i64,
@@ -38,8 +42,9 @@ pub(super) struct Owner {
     pub(super) token: String,
     /// For each zone, the ids of a desk and a room.
     pub(super) places: Vec<[String; 2]>,
+    pub(super) zones: [&'static str; 2],
     pub(super) members: Vec<String>,
-    pub(super) rooms: BTreeMap<String, Sale>,
+    pub(super) sales: BTreeMap<String, Sale>,
     /// By name, which is each pass's own.
     pub(super) passes: BTreeMap<String, Value>,
     pub(super) closed: BTreeMap<String, Value>,
@@ -56,8 +61,9 @@ impl Owner {
             token,
             rng: Rng::new(seed, "months"),
             places: Vec::new(),
+            zones: ZONES,
             members: Vec::new(),
-            rooms: BTreeMap::new(),
+            sales: BTreeMap::new(),
             passes: BTreeMap::new(),
             closed: BTreeMap::new(),
             seen: BTreeSet::new(),
@@ -71,7 +77,13 @@ impl Owner {
             let desks = json!([{"label": "D", "x": 100, "y": 100}, {"label": "R", "x": 400, "y": 400, "kind": "room"}]);
             let halls =
                 json!([{"name": "Hall", "plan": {"width": 900, "height": 900}, "desks": desks}]);
-            let space = json!({"slug": format!("space{number}"), "name": zone, "time_zone": zone, "opening_hours": hours, "rules": {"days_ahead": 90}, "halls": halls});
+            let mut rules = json!({"days_ahead": 90});
+            if number == 1 && seed.is_multiple_of(3) {
+                rules["check_in"] =
+                    json!({"opens_minutes_before": 15, "release_minutes_after": 15});
+                rules["charge_no_shows"] = true.into();
+            }
+            let space = json!({"slug": format!("space{number}"), "name": zone, "time_zone": zone, "opening_hours": hours, "rules": rules, "halls": halls});
             let space = owner.must("POST /admin/spaces", space).await;
             owner
                 .places
@@ -184,19 +196,25 @@ impl Owner {
         }));
         self.seen
             .extend(lines.iter().map(|(_, line)| text(&line["item"]).to_owned()));
-        let (mut hours, mut passes) = (BTreeMap::new(), BTreeMap::new());
+        let (mut hours, mut days, mut passes) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
         for (month, line) in lines {
             let note = text(&line["note"]);
             if line["item"] == "pass_given" || note.starts_with("pass_given") {
                 let name = note.rsplit(' ').next().unwrap_or_default().to_owned();
                 *passes.entry(name).or_default() += line["included"].as_i64().unwrap_or(0);
-            } else if line["unit"] == "hours" && line["kinds"] == json!(["room"]) {
+            } else if line["unit"] == "days"
+                || line["unit"] == "hours" && line["kinds"] == json!(["room"])
+            {
                 let month = line["corrects"].as_str().unwrap_or(month).to_owned();
-                *hours.entry(month).or_default() +=
+                let sums = if line["unit"] == "days" {
+                    &mut days
+                } else {
+                    &mut hours
+                };
+                *sums.entry(month).or_default() +=
                     line["used"].as_i64().unwrap_or(0) + line["overage"].as_i64().unwrap_or(0);
             }
         }
-        hours.retain(|_, sum| *sum != 0);
         passes.retain(|_, sum| *sum != 0);
         let sold = BTreeMap::from_iter(
             self.passes
@@ -208,11 +226,21 @@ impl Owner {
             "the passes differ from those that were sold",
             (&passes, &sold),
         );
-        self.require(
-            hours == self.hours(),
-            "the hours differ from those that were used",
-            (&hours, self.hours()),
-        );
+        for month in MONTHS {
+            let of = |sums: &BTreeMap<String, i64>| sums.get(month).copied().unwrap_or(0);
+            // A no-show is charged only against an allowance.
+            let used = self.hours(month, false)..=self.hours(month, true);
+            self.require(
+                used.contains(&of(&hours)),
+                "the hours differ from those that were used",
+                (month, &hours, used),
+            );
+            self.require(
+                (0..=self.days(month)).contains(&of(&days)),
+                "a date is charged twice",
+                (month, &days, self.days(month)),
+            );
+        }
     }
 
     /// Whether a line's payer has deleted their account, or is an outside customer, whose name goes by itself.
@@ -220,19 +248,33 @@ impl Owner {
         !self.members.iter().any(|it| line["payer"] == *it)
     }
 
-    fn hours(&self) -> BTreeMap<String, i64> {
-        let mut by_month = BTreeMap::new();
-        for sale in self.rooms.values().filter(|it| !it.is_waived) {
-            for hour in 0..sale.hours {
-                let at = (sale.starts + SignedDuration::from_hours(hour))
-                    .in_tz(sale.zone)
-                    .expect("a zone");
-                *by_month
-                    .entry(at.strftime("%Y-%m").to_string())
-                    .or_default() += 1;
-            }
-        }
-        by_month
+    /// The local date of each hour of the rooms or desks in a month that is not waived.
+    fn charged_hours(&self, month: &str, is_room: bool) -> Vec<(&String, &Sale, String)> {
+        let sales = self
+            .sales
+            .iter()
+            .filter(|(_, it)| !it.is_waived && it.is_room == is_room);
+        let hours = sales.flat_map(|(id, sale)| {
+            (0..sale.hours).map(move |hour| {
+                let at = (sale.starts + SignedDuration::from_hours(hour)).in_tz(sale.zone);
+                (id, sale, at.expect("a zone").date().to_string())
+            })
+        });
+        hours.filter(|(.., date)| date.starts_with(month)).collect()
+    }
+
+    fn hours(&self, month: &str, with_no_shows: bool) -> i64 {
+        let hours = self.charged_hours(month, true).into_iter();
+        hours
+            .map(|(_, it, _)| i64::from(with_no_shows || !it.is_no_show))
+            .sum()
+    }
+
+    /// The dates on which each member and each guest had a desk.
+    fn days(&self, month: &str) -> i64 {
+        let hours = self.charged_hours(month, false).into_iter();
+        let dates = hours.map(|(id, it, date)| (date, &it.member, it.is_guest.then_some(id)));
+        i64::try_from(BTreeSet::from_iter(dates).len()).expect("few")
     }
 }
 
