@@ -68,6 +68,7 @@ impl Year {
             open: true,
             visibility: mesto_booking::format::Added(None),
             questions: Default::default(),
+            address: Default::default(),
         };
         let put = Command::PutSpace {
             space: None,

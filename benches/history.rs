@@ -17,17 +17,6 @@ use serde_json::{Value, json};
 const PAGE_MS_MAX: f64 = 20.0;
 const UPCOMING_HOURS: i64 = 1_000;
 
-/// The user and system time of a process.
-fn cpu_ms(pid: u32) -> f64 {
-    let stat = std::fs::read_to_string(format!("/proc/{pid}/stat")).expect("the node runs");
-    let fields = stat.rsplit(") ").next().expect("fields").split(' ');
-    fields
-        .skip(11)
-        .take(2)
-        .map(|ticks| ticks.parse::<f64>().expect("a number") * 10.0)
-        .sum()
-}
-
 /// Gives a new member this many bookings, at a desk of their own.
 async fn member_with(cluster: &Cluster, bookings: i64) -> Person {
     let name = format!("member{bookings}");
@@ -89,7 +78,7 @@ async fn run(requests: u32) {
             ("cancelled", "order=-start&status=cancelled".to_owned()),
             ("long ago", format!("order=-start&to={to}")),
         ] {
-            let before = cpu_ms(cluster.pid(1));
+            let before = cluster.cpu_ms(1);
             for _ in 0..requests {
                 let page = cluster
                     .get(1, &format!("/bookings?{query}&limit=50"), &member.token)
@@ -100,7 +89,7 @@ async fn run(requests: u32) {
                     "{page:?}"
                 );
             }
-            let page_ms = (cpu_ms(cluster.pid(1)) - before) / f64::from(requests);
+            let page_ms = (cluster.cpu_ms(1) - before) / f64::from(requests);
             println!("| {bookings} | {name} | {page_ms:.2} |");
             assert!(page_ms < PAGE_MS_MAX, "a page of history is too slow");
         }

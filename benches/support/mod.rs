@@ -87,6 +87,7 @@ impl Space {
             open: true,
             visibility: mesto_booking::format::Added(None),
             questions: Default::default(),
+            address: Default::default(),
         };
         let put = Command::PutSpace {
             space: None,

@@ -178,6 +178,9 @@ pub(super) fn scope_of(method: &Method, path: &str) -> Option<Scope> {
         Some(Scope::Admin)
     } else if is_read {
         Some(Scope::Read)
+    } else if path.ends_with("/calendar-token") {
+        // The link would outlive the token.
+        None
     } else if is_under("/api/v1/bookings")
         || is_under("/api/v1/waitlist")
         || is_of_desk

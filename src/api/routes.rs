@@ -71,10 +71,11 @@ fn table() -> Vec<Operation> {
         bookings::groups { suggest, create, show, cancel }
         bookings::series { create, show, change, cancel }
         // Meetings.
-        meetings::approval { approve, decline }
-        meetings::attendees { decline, check_in }
+        meetings::approval { approve, decline, approve_series, decline_series }
+        meetings::attendees { decline, check_in, respond, arrive }
+        bookings::feeds { open_room, close_room, of_room }
         meetings::visitors { create, list, remove, check_in }
-        meetings::public_requests { create, confirm, withdraw }
+        meetings::public_requests { create, confirm, withdraw, check_in }
         meetings::devices { create, list, change, delete, offer_pairing, enter }
         // Administrators.
         spaces::admin { list, create_space, put_space, change, export }

@@ -564,6 +564,7 @@ pub enum Command {
         occurrences: Vec<Placement>,
         /// The answers of every booking.
         answers: Added<8, Vec<Answer>>,
+        details: Added<9, crate::bookings::group_and_series::SeriesDetails>,
     },
     /// Cancels the bookings of a series that can still be given up. As [`Self::CreateBooking`].
     CancelSeries {

@@ -36,6 +36,7 @@
 //! | 9 | members call each other back, and an archive's segments name their hashes |
 //! | 9 | emailed invitations to register; the mark of a booking whose place is unavailable; webhooks for every change |
 //! | 9 | stored sales, closed months, waivers, recorded visits, the next team, and names for invoices |
+//! | 9 | a series as one event, descriptions, replies to invitations, changes that wait for approval, and the feeds of rooms |
 
 use std::cell::Cell;
 
@@ -186,6 +187,12 @@ gates! {
     stores_sales = 9;
     /// Whether charging tells past dates from later ones, counts a no-show that is booked again once, and can be undone.
     charges_by_date = 9;
+    /// Whether an approved booking stays reserved while a change waits, and staff are told of new answers.
+    remembers_approvals = 9;
+    /// Whether a series is one event with details and up to 106 dates, and attendees reply, are asked again and keep the room.
+    has_invitations = 9;
+    /// Whether the daily limit counts outside addresses instead of emails, and an organiser takes one seat.
+    counts_recipients = 9;
 }
 
 thread_local! {

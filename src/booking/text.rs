@@ -165,6 +165,14 @@ text!(
     Title, 100, line
 );
 text!(
+    /// The description of a booking, such as an agenda or a video link. It may have several lines.
+    Description, 1_500, lines
+);
+text!(
+    /// The street address of a space.
+    StreetAddress, 200, line
+);
+text!(
     /// Why a space is closed on a date, or a desk blocked.
     Reason,
     40,
@@ -268,6 +276,14 @@ fn line(text: &str) -> Option<String> {
     let mut all = chars.iter().enumerate();
     all.all(|(at, c)| !hidden(*c) || is_seen(at))
         .then(|| text.to_owned())
+}
+
+fn lines(text: &str) -> Option<String> {
+    let text = text
+        .replace("\r\n", "\n")
+        .replace('\r', "\n")
+        .replace('\t', " ");
+    text.lines().all(|it| line(it).is_some()).then_some(text)
 }
 
 fn slug(text: &str) -> Option<String> {

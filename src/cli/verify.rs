@@ -171,6 +171,7 @@ mod tests {
             rules: mesto_booking::spaces::layout::Rules::default(),
             open: true,
             visibility: mesto_booking::format::Added(None),
+            address: mesto_booking::format::Added(None),
             questions: Default::default(),
         }
     }

@@ -91,10 +91,14 @@ pub fn show_kind(kind: &EventKind, zone: &TimeZoneName) -> Value {
         | EventKind::StaffEmailDue { booking, .. }
         | EventKind::DetailsChanged { booking }
         | EventKind::Exception { booking, .. }
+        | EventKind::SeriesEmailDue { booking, .. }
         | EventKind::AttendeeEmailDue { booking, .. } => {
             json!({"booking": booking.to_string()})
         }
-        EventKind::AttendeeArrived { booking, number } => {
+        EventKind::AttendeeArrived { booking, number }
+        | EventKind::AttendeeDeclined {
+            booking, number, ..
+        } => {
             json!({"booking": booking.to_string(), "attendee": number})
         }
         EventKind::VisitorExpected { visitor }

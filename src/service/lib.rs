@@ -116,6 +116,7 @@ pub struct Service {
     /// By manager.
     team_invitations: RateLimiter,
     public_requests: meetings::public_requests::RequestLimits,
+    invitation_links: rate_limiter::RateLimiter,
     mail_queue: Arc<MailQueue>,
     /// The outage that this node's mailer observes while the node leads.
     mail_outage: Mutex<Option<Outage>>,
@@ -201,6 +202,7 @@ impl Service {
                 RATE_LIMITER_ENTRIES,
             ),
             public_requests: meetings::public_requests::RequestLimits::new(),
+            invitation_links: meetings::invitation_link::rate_limiter(),
             mail_queue,
             mail_outage: Mutex::default(),
             callable_networks,

@@ -482,7 +482,18 @@ impl Stored {
         self.guests.check(&self.bookings)?;
         let mut desks = BTreeSet::new();
         let mut users = BTreeSet::new();
-        for booking in self.active() {
+        // No simulated change goes to another desk, so the sheets have the approved time that it does not cover.
+        let reserved = self.active().flat_map(|booking| {
+            let approved = booking.as_approved().into_iter();
+            let rest = approved
+                .flat_map(|it| it.interval.without(booking.interval))
+                .flatten();
+            rest.map(|interval| Booking {
+                interval,
+                ..booking.clone()
+            })
+        });
+        for booking in self.active().cloned().chain(reserved) {
             let (from, to) = (
                 booking.interval.starts().as_ms(),
                 booking.interval.ends().as_ms(),

@@ -93,6 +93,81 @@ pub(crate) async fn mine(
     Ok(calendar(&headers, &result))
 }
 
+/// Open a room's feed
+///
+/// Creates the caller's token for the room's busy times; their earlier one stops working. It is shown only once.
+#[utoipa::path(post, path = "/api/v1/desks/{desk}/calendar-token", tag = "meetings", operation_id = "open_room_calendar",
+    params(("desk" = String, Path, description = "The room's id")),
+    responses(
+        (status = 201, description = "The token, and the path of the feed", body = FeedBody),
+        (status = 409, description = "`full`: the caller has the feeds of 100 rooms"),
+))]
+pub(crate) async fn open_room(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(desk): PathText,
+    request: NoBody,
+) -> Result<JsonResponse<FeedBody>, Problem> {
+    let desk = id_in_path(&desk, "desk")?;
+    let result = app
+        .service
+        .open_room_feed(&caller, &request.write, desk)
+        .await?;
+    Ok(JsonResponse::created(result, |feed| {
+        FeedBody::of_room(desk, &feed)
+    }))
+}
+
+/// Close a room's feed
+///
+/// The caller's token stops working. Closing a feed that is not open is fine.
+#[utoipa::path(delete, path = "/api/v1/desks/{desk}/calendar-token", tag = "meetings", operation_id = "close_room_calendar",
+    params(("desk" = String, Path, description = "The room's id")),
+    responses((status = 204, description = "The feed is closed")))]
+pub(crate) async fn close_room(
+    State(app): State<Arc<App>>,
+    SignedIn(caller): SignedIn,
+    PathText(desk): PathText,
+    request: NoBody,
+) -> Result<NoContent, Problem> {
+    let index = app
+        .service
+        .close_room_feed(&caller, &request.write, id_in_path(&desk, "desk")?)
+        .await?;
+    Ok(NoContent { index })
+}
+
+/// A room's busy times
+///
+/// As iCalendar, from 30 days ago onwards, without titles or names. It works while the token's member may see the space.
+#[utoipa::path(get, path = "/api/v1/desks/{desk}/busy.ics", tag = "meetings", operation_id = "show_room_calendar", security(()),
+    params(
+        ("desk" = String, Path, description = "The room's id"),
+        ("token" = String, Query, description = "The token that `POST /desks/{desk}/calendar-token` gave"),
+        ("If-None-Match" = Option<String>, Header, description = "The `ETag` of the feed that you already have"),
+    ),
+    responses(
+        (status = 200, description = "The calendar", body = String, content_type = "text/calendar"),
+        (status = 304, description = "It has not changed"),
+        (status = 401, description = "`unauthenticated`: the token in the address is not valid, or no longer valid"),
+))]
+pub(crate) async fn of_room(
+    State(app): State<Arc<App>>,
+    headers: HeaderMap,
+    PathText(desk): PathText,
+    query: Query<WithToken>,
+) -> Result<Response<Body>, Problem> {
+    let result = app
+        .service
+        .room_feed(
+            query.consistency,
+            id_in_path(&desk, "desk")?,
+            &query.value.0,
+        )
+        .await?;
+    Ok(calendar(&headers, &result))
+}
+
 /// A desk's calendar
 ///
 /// The desk's bookings and blocks as iCalendar, from 30 days ago onwards. For administrators.

@@ -18,7 +18,7 @@ use crate::{
 
 /// Create a recurring booking
 ///
-/// Every day, week or month, on some weekdays, until a date, at most 40 times: all occurrences, or none. Each has the same local time.
+/// Every day, week or month, on some weekdays, until a date, at most 106 times: all occurrences, or none. Each has the same local time.
 /// On a refusal, `conflicts` lists every occurrence that cannot be booked: `occurrence` (its number from 0), `desk`,
 /// `starts_at`, `ends_at`, `code`, `detail`, and `alternatives`, which the first ten may have. To skip occurrences, name their
 /// dates in `except`.
@@ -71,8 +71,8 @@ pub(crate) async fn show(
 
 /// Change a series
 ///
-/// Gives its upcoming bookings, or those from a date on, another desk, local time or title: all of them, or none. Each is judged as a
-/// move is, and a refusal lists `conflicts` as for a new series; `occurrence` counts the bookings that were to change.
+/// Gives its upcoming bookings, or those from a date on, another desk, local time, weekdays, end or details: all of them, or none. Each is judged as a
+/// move is, and a refusal lists `conflicts` as for a new series; `occurrence` counts the bookings that were to change, and then the added ones.
 #[utoipa::path(patch, path = "/api/v1/bookings/series/{id}", tag = "bookings", operation_id = "change_series", request_body = SeriesChangeRequest,
     params(("id" = String, Path, description = "Its id")),
     responses(

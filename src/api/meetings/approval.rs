@@ -3,14 +3,19 @@
 use std::sync::Arc;
 
 use axum::extract::State;
+use mesto_booking::meetings::Decision;
 
 use crate::{
     App,
     bookings::{
         booking::shown,
-        wire::{booking::BookingBody, info::CancelRequest},
+        wire::{
+            booking::BookingBody,
+            info::CancelRequest,
+            series::{SeriesBody, SeriesCancelRequest, SeriesDeclineRequest},
+        },
     },
-    extract::{IfMatch, NoBody, OptionalBody, PathText, StaffMember, id_in_path},
+    extract::{IfMatch, JsonOrNothing, NoBody, OptionalBody, PathText, StaffMember, id_in_path},
     problem::Problem,
     response::JsonResponse,
 };
@@ -43,7 +48,7 @@ pub(crate) async fn approve(
 
 /// Decline a booking
 ///
-/// For staff of its space. The booking is cancelled, and its user is told the `reason`. Declining again changes nothing.
+/// For staff of its space. The booking is cancelled, or returns to `approved_as`, and its user is told the `reason`. Declining again changes nothing.
 #[utoipa::path(post, path = "/api/v1/bookings/{id}/decline", tag = "meetings", operation_id = "decline_booking", request_body = Option<CancelRequest>,
     params(("id" = String, Path, description = "Its id"), IfMatch),
     responses(
@@ -65,4 +70,56 @@ pub(crate) async fn decline(
             .decline(&staff, &request.write, id, version, request.value.parse()?)
             .await?,
     ))
+}
+
+/// Approve a series
+///
+/// For staff of its space. Approves its pending bookings, all or those between `from` and `until`, with one email to each person.
+/// The body is optional.
+#[utoipa::path(post, path = "/api/v1/bookings/series/{id}/approve", tag = "meetings", operation_id = "approve_series", request_body = Option<SeriesCancelRequest>,
+    params(("id" = String, Path, description = "Its id")),
+    responses(
+        (status = 200, description = "The series as it is now", body = SeriesBody),
+        (status = 403, description = "`forbidden`: only staff decide"),
+        (status = 409, description = "`not_pending`: none of those bookings is pending, or has this decision"),
+))]
+pub(crate) async fn approve_series(
+    State(app): State<Arc<App>>,
+    StaffMember(staff): StaffMember,
+    PathText(id): PathText,
+    JsonOrNothing(request): JsonOrNothing<SeriesCancelRequest>,
+) -> Result<JsonResponse<SeriesBody>, Problem> {
+    let id = id_in_path(&id, "series")?;
+    let ((from, until), decision) = (request.value.parse()?, Decision::Approve);
+    let result = app
+        .service
+        .decide_series(&staff, &request.write, id, [from, until], decision)
+        .await?;
+    Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
+}
+
+/// Decline a series
+///
+/// For staff of its space. Declines its pending bookings, all or those between `from` and `until`, with one email to each person.
+/// The body is optional.
+#[utoipa::path(post, path = "/api/v1/bookings/series/{id}/decline", tag = "meetings", operation_id = "decline_series", request_body = Option<SeriesDeclineRequest>,
+    params(("id" = String, Path, description = "Its id")),
+    responses(
+        (status = 200, description = "The series as it is now", body = SeriesBody),
+        (status = 403, description = "`forbidden`: only staff decide"),
+        (status = 409, description = "`not_pending`: none of those bookings is pending, or has this decision"),
+))]
+pub(crate) async fn decline_series(
+    State(app): State<Arc<App>>,
+    StaffMember(staff): StaffMember,
+    PathText(id): PathText,
+    JsonOrNothing(request): JsonOrNothing<SeriesDeclineRequest>,
+) -> Result<JsonResponse<SeriesBody>, Problem> {
+    let id = id_in_path(&id, "series")?;
+    let ((from, until), decision) = request.value.parse()?;
+    let result = app
+        .service
+        .decide_series(&staff, &request.write, id, [from, until], decision)
+        .await?;
+    Ok(JsonResponse::ok(result, |shown| SeriesBody::show(&shown)))
 }

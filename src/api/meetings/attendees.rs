@@ -2,13 +2,15 @@
 
 use std::sync::Arc;
 
-use axum::extract::State;
-use mesto_service::Failure;
+use axum::{Extension, extract::State};
+use mesto_booking::meetings::invitation::LinkAction;
+use mesto_service::{Context, Failure};
 
+use super::wire::attendance::{AttendanceBody, AttendanceRequest, AttendanceToken};
 use crate::{
     App,
     bookings::{booking::shown, wire::booking::BookingBody},
-    extract::{NoBody, PathText, PathTexts, SignedIn, StaffMember, id_in_path},
+    extract::{Json, NoBody, PathText, PathTexts, SignedIn, StaffMember, id_in_path},
     problem::Problem,
     response::{JsonResponse, NoContent},
 };
@@ -34,7 +36,7 @@ pub(crate) async fn decline(
 
 /// Check an attendee in
 ///
-/// For staff of the space. The organiser is told by email. The booking itself is not checked in.
+/// For staff of the space. The organiser is told by email, and the booking is checked in, so that the room is kept.
 #[utoipa::path(post, path = "/api/v1/bookings/{id}/attendees/{number}/check-in", tag = "meetings", operation_id = "check_in_attendee",
     params(("id" = String, Path, description = "The booking's id"), ("number" = u16, Path, description = "The attendee's `number`")),
     responses(
@@ -57,4 +59,45 @@ pub(crate) async fn check_in(
             .check_in_attendee(&staff, &request.write, id, number)
             .await?,
     ))
+}
+
+/// Reply to an invitation
+///
+/// For members and outsiders, by the link in their invitation. The organiser is emailed about a decline. Replying again changes nothing.
+#[utoipa::path(post, path = "/api/v1/attendance", tag = "meetings", operation_id = "respond_to_invitation", security(()), request_body = AttendanceRequest, responses(
+    (status = 200, description = "The invitation as it is now", body = AttendanceBody),
+    (status = 409, description = "`booking_cancelled`; `already_started`: the meeting is over; `over_capacity`: a seat that was declined has gone to another"),
+    (status = 422, description = "`token_invalid`: the link is not valid, or its holder is no longer invited"),
+    (status = 429, description = "`too_many_attempts`"),
+))]
+pub(crate) async fn respond(
+    State(app): State<Arc<App>>,
+    Extension(context): Extension<Context>,
+    request: Json<AttendanceRequest>,
+) -> Result<JsonResponse<AttendanceBody>, Problem> {
+    let (token, action) = (&request.value.token, request.value.parse()?);
+    let result = app.service.use_invitation(&context, token, action).await?;
+    Ok(JsonResponse::ok(result, |it| AttendanceBody::show(&it)))
+}
+
+/// Check in by an invitation
+///
+/// Records that the attendee has come to the next date, which keeps the room. It opens with the booking's check-in window, or else
+/// half an hour before the start.
+#[utoipa::path(post, path = "/api/v1/attendance/check-in", tag = "meetings", operation_id = "check_in_by_invitation", security(()), request_body = AttendanceToken, responses(
+    (status = 200, description = "The invitation as it is now", body = AttendanceBody),
+    (status = 409, description = "`check_in_too_early`, `approval_pending`, `booking_cancelled`; `already_started`: the meeting is over"),
+    (status = 422, description = "`token_invalid`"),
+    (status = 429, description = "`too_many_attempts`"),
+))]
+pub(crate) async fn arrive(
+    State(app): State<Arc<App>>,
+    Extension(context): Extension<Context>,
+    request: Json<AttendanceToken>,
+) -> Result<JsonResponse<AttendanceBody>, Problem> {
+    let result = app
+        .service
+        .use_invitation(&context, &request.value.token, LinkAction::CheckIn)
+        .await?;
+    Ok(JsonResponse::ok(result, |it| AttendanceBody::show(&it)))
 }

@@ -86,3 +86,24 @@ pub(crate) async fn withdraw(
         .await?;
     Ok(JsonResponse::ok(result, |it| BookingBody::show(&it)))
 }
+
+/// Check in to a request
+///
+/// Checks in to the approved booking that this token has made.
+#[utoipa::path(post, path = "/api/v1/requests/check-in", tag = "meetings", operation_id = "check_in_request", security(()), request_body = RequestToken, responses(
+    (status = 200, description = "The booking as it is now", body = BookingBody),
+    (status = 409, description = "`approval_pending`, `booking_cancelled`, `check_in_off`, `check_in_too_early`, `check_in_too_late`"),
+    (status = 422, description = "`token_invalid`"),
+    (status = 429, description = "`too_many_attempts`"),
+))]
+pub(crate) async fn check_in(
+    State(app): State<Arc<App>>,
+    Extension(context): Extension<Context>,
+    request: Json<RequestToken>,
+) -> Result<JsonResponse<BookingBody>, Problem> {
+    let result = app
+        .service
+        .check_in_request(&context, &request.value.token)
+        .await?;
+    Ok(JsonResponse::ok(result, |it| BookingBody::show(&it)))
+}

@@ -7,6 +7,7 @@
 
 use super::{Entry, full};
 use crate::{
+    bookings::booking::Booking,
     format,
     ids::{BlockId, SpaceId},
     instant::{DAY_MS, Interval},
@@ -47,21 +48,21 @@ impl Entry<'_> {
             let bookings = in_the_way.into_iter().take(MAX_IN_THE_WAY).collect();
             return Err(Refusal::BookingsInTheWay { bookings, more });
         }
-        for found in &in_the_way {
-            let booking = keys::BOOKING.get(self.store, found.booking);
-            self.cancel(booking.expect("a sheet names bookings that exist"));
-        }
+        let is_blocked =
+            |it: &Booking| draft.desks.contains(&it.desk) && it.interval.overlaps(interval);
+        let mut ids = Vec::from_iter(in_the_way.iter().map(|it| it.booking));
+        ids.retain(|id| self.clear_away(*id, is_blocked));
+        let bookings_cancelled = u32::try_from(ids.len()).expect("a bounded number");
         let notice = notice.or_else(|| draft.reason.as_ref()?.as_str().parse().ok());
-        if let Some(notice) = notice.filter(|_| !in_the_way.is_empty())
+        if let Some(notice) = notice.filter(|_| !ids.is_empty())
             && format::explains_blocks(self.stamp.format)
         {
-            let ids = in_the_way.iter().map(|it| it.booking).collect();
             keys::notice::put(self.store, self.stamp.index, &notice, ids);
         }
         let block = self.block(space, draft, interval);
         Ok(Outcome::Blocked {
             block,
-            bookings_cancelled: u32::try_from(in_the_way.len()).expect("a bounded number"),
+            bookings_cancelled,
         })
     }
 

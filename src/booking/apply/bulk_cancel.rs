@@ -6,7 +6,10 @@
 
 use super::Entry;
 use crate::{
-    bookings::bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS, MAX_SHEETS_READ},
+    bookings::{
+        booking::Booking,
+        bulk_cancel::{BulkCancel, MAX_BULK_CANCEL_BOOKINGS, MAX_SHEETS_READ},
+    },
     ids::{BookingId, DeskId, SpaceId},
     instant::{Instant, Interval, UtcDay},
     keys::{self, desk_sheet::Taken},
@@ -30,11 +33,13 @@ impl Entry<'_> {
         let starts = bulk_cancel.interval.starts().max(self.now());
         let interval = Interval::new(starts, bulk_cancel.interval.ends());
         let interval = interval.map_err(|_| Refusal::InThePast)?;
-        let (found, resume_at) = self.bookings_to_cancel(space, desks.as_ref(), interval);
-        for id in &found {
-            let booking = keys::BOOKING.get(self.store, *id);
-            self.cancel(booking.expect("a sheet names bookings that exist"));
-        }
+        let (mut found, resume_at) = self.bookings_to_cancel(space, desks.as_ref(), interval);
+        let is_selected = |it: &Booking| {
+            it.space == space
+                && it.interval.overlaps(interval)
+                && desks.as_ref().is_none_or(|all| all.contains(&it.desk))
+        };
+        found.retain(|id| self.clear_away(*id, is_selected));
         let cancelled = u32::try_from(found.len()).expect("a bounded number");
         if let Some(notice) = bulk_cancel.notice.as_ref().filter(|_| !found.is_empty()) {
             keys::notice::put(self.store, self.stamp.index, notice, found);

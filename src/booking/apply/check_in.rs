@@ -8,6 +8,7 @@
 
 use super::{Entry, bookings::Draft};
 use crate::{
+    accounts::unproven::is_stranger,
     authorization::{authority, own_booking},
     bookings::{
         admission::{Admission, Seated},
@@ -19,15 +20,19 @@ use crate::{
     command::{Actor, Placement},
     format,
     ids::{BookingId, DeskId},
-    instant::DAY_MS,
+    instant::{DAY_MS, Interval},
     keys::{
         self,
         timer::{Timer, TimerKind},
     },
     ledger::EventKind,
-    meetings::question::{Answer, check_answers},
+    meetings::{
+        attendee::Attendee,
+        question::{Answer, check_answers},
+    },
+    query,
     reply::{Kind, Outcome, Refusal},
-    spaces::layout::Rules,
+    spaces::layout::{DeskKind, Rules},
 };
 
 /// On how many UTC days, from today on, a booking can begin into which one can check in now.
@@ -35,11 +40,40 @@ const DAYS_TO_CHECK_IN: usize = 2;
 
 impl Entry<'_> {
     pub(super) fn check_in(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
-        let booking = own_booking(self.store, self.actor, id)?;
+        let attended = || {
+            keys::BOOKING
+                .get(self.store, id)
+                .filter(|it| self.as_attendee(it).is_some())
+        };
+        let booking =
+            own_booking(self.store, self.actor, id).or_else(|refusal| attended().ok_or(refusal))?;
         self.check_in_to(booking)
     }
 
-    fn check_in_to(&mut self, booking: Booking) -> Result<Outcome, Refusal> {
+    /// The caller, if another user has invited them to a booking.
+    fn as_attendee(&self, booking: &Booking) -> Option<Attendee> {
+        let Actor::Member(user) = self.actor else {
+            return None;
+        };
+        if user == booking.user || !format::has_invitations(self.stamp.format) {
+            return None;
+        }
+        let attendee = query::invited(self.store, booking)
+            .into_iter()
+            .find(|it| it.user == Some(user))?;
+        let account = keys::USER.get(self.store, user)?;
+        (account.is_active() && !is_stranger(self.store, &account)).then_some(attendee)
+    }
+
+    pub(super) fn check_in_to(&mut self, booking: Booking) -> Result<Outcome, Refusal> {
+        let booking = self.checked_in(booking)?;
+        if let Some(attendee) = self.as_attendee(&booking) {
+            self.mark_arrived(&booking, attendee);
+        }
+        Ok(Outcome::Booking(booking))
+    }
+
+    fn checked_in(&mut self, booking: Booking) -> Result<Booking, Refusal> {
         if booking.cancelled_at.is_some() {
             return Err(Refusal::BookingCancelled);
         }
@@ -47,7 +81,7 @@ impl Entry<'_> {
             return Err(Refusal::ApprovalPending);
         }
         if booking.checked_in_at.is_some() {
-            return Ok(Outcome::Booking(booking));
+            return Ok(booking);
         }
         let window = booking.check_in.ok_or(Refusal::CheckInOff)?;
         if self.now() < window.starts() {
@@ -58,7 +92,7 @@ impl Entry<'_> {
             let closed_at = window.ends();
             return Err(Refusal::CheckInTooLate { closed_at });
         }
-        Ok(Outcome::Booking(self.mark_checked_in(booking)))
+        Ok(self.mark_checked_in(booking))
     }
 
     /// Records an arrival on behalf of staff, at any time from a day before the start until the booking ends or is released.
@@ -140,7 +174,7 @@ impl Entry<'_> {
         self.check_in_to(own.ok_or(Refusal::NoBookingHere)?)
     }
 
-    /// The booking, their own or their guest's, that a caller means who scans the code of a desk.
+    /// The booking, their own, their guest's or one that they are invited to, that a caller means who scans the code of a desk.
     fn own_booking_at(&self, desk: DeskId, code: DeskCode) -> Result<Option<Booking>, Refusal> {
         authority(self.store, self.actor)?;
         let Actor::Member(user) = self.actor else {
@@ -170,6 +204,13 @@ impl Entry<'_> {
         }
         let bookings = ids.into_iter().map(|id| self.stored_booking(id));
         let mut bookings: Vec<Booking> = bookings.filter(|it| it.desk == desk.id).collect();
+        if format::has_invitations(self.stamp.format) && desk.kind() == DeskKind::Room {
+            let soon = Interval::new(now, now.plus_ms(DAY_MS)).into_iter();
+            let taken = soon.flat_map(|it| query::desk_occupied(self.store, &desk, it));
+            let meetings = taken.map(|it| self.stored_booking(it.booking));
+            bookings
+                .extend(meetings.filter(|it| it.desk == desk.id && self.as_attendee(it).is_some()));
+        }
         bookings.sort_by_key(|it| it.interval);
         let is_open = |it: &Booking| it.check_in.is_some_and(|open| open.contains(now));
         let is_expected =

@@ -2,12 +2,13 @@
 
 use super::{Entry, check_unknown};
 use crate::{
-    bookings::feed::Feed,
+    bookings::feed::{Feed, MAX_ROOM_FEEDS, RoomFeed},
     command::Actor,
-    ids::UserId,
+    ids::{DeskId, UserId},
     keys,
     ledger::EventKind,
-    reply::{Outcome, Refusal},
+    query,
+    reply::{Kind, Outcome, Refusal},
     secret::TokenHash,
 };
 
@@ -40,6 +41,57 @@ impl Entry<'_> {
     /// Closes a user's feed, if it is open.
     pub(super) fn drop_feed(&mut self, user: UserId) {
         if self.forget_feed(user) {
+            self.record(None, EventKind::FeedClosed { user });
+        }
+    }
+
+    /// Gives the caller's feed of a room a new token, or ends it.
+    pub(super) fn set_room_feed(
+        &mut self,
+        desk: DeskId,
+        token: Option<TokenHash>,
+    ) -> Result<Outcome, Refusal> {
+        let Actor::Member(user) = self.actor else {
+            return Err(Refusal::BadCommand);
+        };
+        self.account(user)?;
+        let Some(token_hash) = token else {
+            self.drop_room_feeds(user, |it| it.desk == desk);
+            return Ok(Outcome::Done);
+        };
+        let room = keys::DESK
+            .get(self.store, desk)
+            .filter(|it| query::may_follow_room(self.store, user, it));
+        room.ok_or(Refusal::NotFound(Kind::Desk))?;
+        check_unknown(
+            keys::ROOM_FEED_BY_TOKEN
+                .get(self.store, token_hash)
+                .is_some(),
+        )?;
+        let others = keys::ROOM_FEED.all_of(self.store, user);
+        if others.iter().filter(|it| it.desk != desk).count() >= MAX_ROOM_FEEDS {
+            return Err(super::full(MAX_ROOM_FEEDS));
+        }
+        self.drop_room_feeds(user, |it| it.desk == desk);
+        let feed = Feed {
+            token_hash,
+            created_at: self.now(),
+        };
+        let record = RoomFeed { user, desk, feed };
+        keys::ROOM_FEED.put(self.store, (user, desk), &record);
+        keys::ROOM_FEED_BY_TOKEN.put(self.store, token_hash, &record);
+        self.record(None, EventKind::FeedOpened { user });
+        Ok(Outcome::Feed(feed))
+    }
+
+    pub(super) fn drop_room_feeds(&mut self, user: UserId, ends: impl Fn(&RoomFeed) -> bool) {
+        for it in keys::ROOM_FEED
+            .all_of(self.store, user)
+            .into_iter()
+            .filter(ends)
+        {
+            keys::ROOM_FEED.delete(self.store, (user, it.desk));
+            keys::ROOM_FEED_BY_TOKEN.delete(self.store, it.feed.token_hash);
             self.record(None, EventKind::FeedClosed { user });
         }
     }

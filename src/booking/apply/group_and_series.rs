@@ -13,9 +13,11 @@ use crate::{
     bookings::{
         admission::Admission,
         booking::Booking,
-        group_and_series::{Conflict, Group, MAX_OCCURRENCES, MAX_SEATS, Seat, Series},
+        group_and_series::{
+            Conflict, Group, MAX_SEATS, Seat, Series, SeriesDetails, max_occurrences,
+        },
         info::NewInfo,
-        judge::{Admitted, Rule, check_coherent},
+        judge::{Admitted, Rule, check_coherent, guests::check_capacity},
         recurrence::Recurrence,
     },
     command::Placement,
@@ -24,7 +26,10 @@ use crate::{
     instant::Instant,
     keys,
     ledger::EventKind,
-    meetings::question::{Answer, check_answers, check_shared_answers},
+    meetings::{
+        attendee::check_people,
+        question::{Answer, check_answers, check_shared_answers},
+    },
     query,
     reply::{Invalid, Kind, Outcome, Refusal},
 };
@@ -156,11 +161,12 @@ impl Entry<'_> {
         rule: Recurrence,
         occurrences: &[Placement],
         answers: Option<Vec<Answer>>,
+        details: Option<SeriesDetails>,
     ) -> Result<Outcome, Refusal> {
         let user = account_to_seat(self.store, self.actor, for_user, desk)?.id;
-        let first = occurrences
-            .first()
-            .filter(|_| occurrences.len() <= MAX_OCCURRENCES && in_order(occurrences));
+        let first = occurrences.first().filter(|_| {
+            occurrences.len() <= max_occurrences(self.stamp.format) && in_order(occurrences)
+        });
         let space = first.ok_or(Refusal::Invalid(Invalid::Occurrences))?.space;
         keys::DESK
             .get(self.store, desk)
@@ -174,12 +180,27 @@ impl Entry<'_> {
         let parts: Vec<Part<'_>> = parts.collect();
         check_answers(answers.as_deref())?;
         let id = SeriesId::assigned(self.stamp.index, self.next_ordinal);
-        let info = answers.map(|answers| NewInfo {
-            answers: Added(Some(answers)),
+        let first = details.as_ref().map(|it| it.first);
+        let mut info = NewInfo {
+            answers: Added(answers),
             ..NewInfo::default()
-        });
+        };
+        if let Some(SeriesDetails {
+            title,
+            description,
+            attendees,
+            ..
+        }) = details
+        {
+            check_people(&attendees)?;
+            check_capacity(self.view(), desk, user, &attendees)?;
+            (info.title, info.description) = (title, Added(description));
+            info.attendees = Added(Some(attendees).filter(|it| !it.is_empty()));
+        }
+        let info = Some(info).filter(|it| *it != NewInfo::default());
         let draft = Draft {
             series: Some(id),
+            is_recurring: first.is_some(),
             ..Draft::with(info)
         };
         let bookings = self.book_all(space, &parts, &draft)?;
@@ -191,6 +212,8 @@ impl Entry<'_> {
             rule,
             created_at: self.now(),
             size: size_of(&bookings),
+            first: Added(first),
+            added: Added(None),
         };
         keys::SERIES.save(self.store, &series);
         Ok(Outcome::Series { series, bookings })
@@ -291,10 +314,16 @@ impl Entry<'_> {
     ) -> Result<Outcome, Refusal> {
         let series = self.own_series(id)?;
         let starts = from.unwrap_or(Instant::EPOCH)..=until.unwrap_or(Instant::MAX);
-        let bookings = self.cancel_parts(series.user, series.bookings(), |it| {
+        self.cancel_parts(series.user, series.bookings(), |it| {
             starts.contains(&it.interval.starts())
         })?;
-        Ok(Outcome::Series { series, bookings })
+        Ok(self.series_outcome(series))
+    }
+
+    pub(super) fn series_outcome(&self, series: Series) -> Outcome {
+        let mut bookings = Vec::from_iter(series.bookings().map(|id| self.stored_booking(id)));
+        series.sort(&mut bookings);
+        Outcome::Series { series, bookings }
     }
 
     /// A series that the caller may act on.

@@ -1,7 +1,7 @@
 //! Guests: their emails, and the timer that erases their data.
 //!
 //! Anybody's address can be typed in as a guest's. So an email to a guest holds no text of the host's choosing, and a member causes
-//! a first one only with a verified address, and only [`MAX_GUEST_EMAILS_PER_DAY`] a day. A guest who was told of a booking is always told
+//! a first one only with a verified address, and only to [`MAX_GUEST_EMAILS_PER_DAY`] addresses a day. A guest who was told of a booking is always told
 //! of its cancellation, its release and its changes.
 //!
 //! The timer is first due a day after the booking, and then daily. So a change of the setting reaches every guest within a day.
@@ -22,7 +22,12 @@ use crate::{
     },
     ledger::EventKind,
     mail::Topic,
+    meetings::invitation::digest,
+    text::Email,
 };
+
+/// A host's list of today's recipients takes members up to this length, so that it fits one value.
+const MAX_REMEMBERED: usize = 150;
 
 impl Entry<'_> {
     /// The record of a new booking's guest. Sets the timer that erases it.
@@ -35,8 +40,10 @@ impl Entry<'_> {
         let timer_due = over_at(booking).max(self.now()).plus_ms(DAY_MS);
         self.arm(erasure_timer(booking, timer_due));
         let is_within_limit = emails == When::ByRules
-            && person.email.is_some()
-            && self.count_guest_email(booking, true);
+            && person
+                .email
+                .as_ref()
+                .is_some_and(|it| self.admit_recipient(booking, it, false));
         StoredGuest {
             emailed: emails.holds(is_within_limit),
             person,
@@ -70,6 +77,42 @@ impl Entry<'_> {
         if let Some(guest) = info.guest.as_mut().filter(|it| it.is_informed() != may) {
             guest.missed_change = Added((!may).then_some(()));
             keys::booking_info::put(self.store, booking, &info);
+        }
+        may
+    }
+
+    /// Whether the caller may cause a first email about a booking to an address. An outside address counts once a day towards the
+    /// host's limit. A member's address does not, but gets the answer that an outside address would.
+    pub(super) fn admit_recipient(
+        &mut self,
+        booking: &Booking,
+        address: &Email,
+        is_member: bool,
+    ) -> bool {
+        if !format::counts_recipients(self.stamp.format) {
+            return self.count_guest_email(booking, true);
+        }
+        let (host, key) = (booking.user, digest(address));
+        if !is_member && keys::OPTED_OUT.contains(self.store, key) {
+            return false;
+        }
+        let account = keys::USER.get(self.store, host);
+        let mut counted = keys::RECIPIENTS.get(self.store, host).unwrap_or_default();
+        if counted.iter().any(|(it, _)| *it == key) || self.require_staff_of(booking.space).is_ok()
+        {
+            return true;
+        }
+        let may = account.is_some_and(|it| it.email_verified_at.is_some())
+            && counted.iter().filter(|(_, is_member)| !is_member).count()
+                < MAX_GUEST_EMAILS_PER_DAY.into();
+        if may && (!is_member || counted.len() < MAX_REMEMBERED) {
+            counted.push((key, is_member));
+            keys::RECIPIENTS.put(self.store, host, &counted);
+            self.arm(Timer {
+                due: self.now().day().next().starts(),
+                kind: TimerKind::RecipientsExpire,
+                id: host.number(),
+            });
         }
         may
     }

@@ -71,6 +71,7 @@ use crate::{
 use accounts::Opening;
 use bookings::{Destination, Patch};
 use keys::{answer::Answer, pending_work::Refund};
+use meetings::SeriesNotes;
 pub use preview::{Preview, preview, preview_terms, read_after};
 use waitlist_promotion::Promotion;
 
@@ -130,6 +131,9 @@ struct Entry<'a> {
     refunded: Vec<Refund>,
     /// The bookings that have become pending, and that staff are still to be told of.
     requests: Vec<BookingId>,
+    /// Likewise the approved bookings that have got other answers.
+    new_answers: Vec<BookingId>,
+    series: SeriesNotes,
 }
 
 impl<'a> Entry<'a> {
@@ -147,6 +151,8 @@ impl<'a> Entry<'a> {
             unsettled: Vec::new(),
             refunded: Vec::new(),
             requests: Vec::new(),
+            new_answers: Vec::new(),
+            series: SeriesNotes::default(),
         }
     }
 
@@ -162,6 +168,8 @@ impl<'a> Entry<'a> {
             unsettled: self.unsettled.clone(),
             refunded: self.refunded.clone(),
             requests: self.requests.clone(),
+            new_answers: self.new_answers.clone(),
+            series: self.series.clone(),
             ..*self
         };
         let value = work(&mut copy)?;
@@ -178,6 +186,8 @@ impl<'a> Entry<'a> {
             unsettled: self.unsettled,
             refunded: self.refunded,
             requests: self.requests,
+            new_answers: self.new_answers,
+            series: self.series,
         } = copy;
         for (key, value) in scratch.into_writes() {
             match value {
@@ -213,6 +223,7 @@ impl<'a> Entry<'a> {
         self.settle_marked();
         self.promote_waitlist();
         self.announce_requests();
+        self.record_series_emails();
         // A refusal carries no secrets.
         let draw = draw.filter(|_| result.is_ok());
         let is_transient = result.as_ref().is_err_and(Refusal::is_transient);
@@ -506,7 +517,8 @@ impl<'a> Entry<'a> {
                 rule,
                 occurrences,
                 answers,
-            } => self.create_series(for_user, desk, rule, &occurrences, answers.0),
+                details,
+            } => self.create_series(for_user, desk, rule, &occurrences, answers.0, details.0),
             Command::Meeting { command, .. } => self.decide_meeting(command),
             Command::CancelSeries {
                 series,

@@ -9,7 +9,9 @@
 
 use super::Entry;
 use crate::{
-    bookings::{bulk_cancel::MAX_BULK_CANCEL_BOOKINGS, waitlist::MAX_WAITS_PER_SPACE},
+    bookings::{
+        booking::Booking, bulk_cancel::MAX_BULK_CANCEL_BOOKINGS, waitlist::MAX_WAITS_PER_SPACE,
+    },
     format::{self, Added},
     ids::{DeskId, SpaceId},
     instant::{Instant, Interval, UtcDay},
@@ -279,11 +281,15 @@ impl Entry<'_> {
         let has_not_started = |interval: Interval| interval.starts() > self.now();
         let (found, rest) =
             self.find_bookings(scope, from, MAX_BULK_CANCEL_BOOKINGS, has_not_started);
-        let ids: Vec<_> = found.iter().map(|found| found.booking).collect();
-        for id in &ids {
-            let booking = keys::BOOKING.get(self.store, *id);
-            self.cancel(booking.expect("a sheet names bookings that exist"));
-        }
+        let mut ids: Vec<_> = found.iter().map(|found| found.booking).collect();
+        let is_removed = |it: &Booking| {
+            it.space == scope.space
+                && scope
+                    .desks
+                    .as_ref()
+                    .is_none_or(|all| all.contains(&it.desk))
+        };
+        ids.retain(|id| self.clear_away(*id, is_removed));
         if let Some(notice) = removal.notice.as_ref().filter(|_| !ids.is_empty()) {
             keys::notice::put(self.store, self.stamp.index, notice, ids);
         }

@@ -50,6 +50,7 @@ impl Entry<'_> {
         }
         self.promote_waitlist();
         self.announce_requests();
+        self.record_series_emails();
         self.actor = principal;
         let next = keys::timer::first(self.store).map(|timer| timer.due);
         self.head.next_due = next;
@@ -86,6 +87,9 @@ impl Entry<'_> {
             TimerKind::RequestExpires => self.expire_request(timer),
             TimerKind::IndexStaff => self.index_some_staff(timer),
             TimerKind::AttendeesExpire => self.expire_attendees(timer),
+            TimerKind::RecipientsExpire => {
+                keys::RECIPIENTS.delete(self.store, UserId::from_number(timer.id))
+            }
             TimerKind::VisitorExpires => self.expire_visitor(timer),
             TimerKind::TeamInvitationExpires => {
                 self.remove_team_invitation(TeamInvitationId::from_number(timer.id));

@@ -8,14 +8,13 @@ use crate::{
     bookings::{
         admission::Admission,
         booking::Booking,
-        judge::{check_coherent, guests::check_capacity},
+        judge::{check_coherent, guests::check_room_for},
     },
     command::{Placement, UNDO_WITHIN_MS},
     format::{self, Added},
     ids::BookingId,
     keys,
     ledger::EventKind,
-    query,
     reply::{Kind, Outcome, Refusal},
 };
 
@@ -85,7 +84,7 @@ impl Entry<'_> {
         let admitted = admission
             .for_guest(old.is_guest())
             .admit(old.desk, placement)?;
-        check_capacity(self.store, old.desk, query::invited(self.store, &old).len())?;
+        check_room_for(self.view(), old.desk, &old)?;
         let mut booking = Booking {
             cancelled_at: None,
             approval: Added(self.restored_approval(&old, admitted.needs_approval)?),

@@ -10,7 +10,7 @@ use super::{
     booking::Booking,
     judge::{
         Admitted, Candidate, Case, Moving, ZoneContext,
-        guests::{Hosting, check_capacity},
+        guests::{Hosting, check_room_for},
         may_move, only_shrinks,
     },
     origin::Origin,
@@ -23,7 +23,7 @@ use crate::{
     format,
     ids::{DeskId, SpaceId, UserId},
     instant::Interval,
-    keys, query,
+    keys,
     reply::{Kind, Refusal},
     spaces::layout::Desk,
 };
@@ -205,7 +205,7 @@ impl<'a> Admission<'a> {
     pub(crate) fn check_people(&self, desk: DeskId, placement: &Placement) -> Result<(), Refusal> {
         let (store, old) = (self.view.store, self.moving.as_ref());
         if let Some(old) = old.filter(|old| old.desk != desk) {
-            check_capacity(store, desk, query::invited(store, old).len())?;
+            check_room_for(self.view, desk, old)?;
         }
         if !self.is_guest || old.is_some_and(|old| only_shrinks(old, desk, placement.interval)) {
             return Ok(());

@@ -5,7 +5,7 @@ use crate::{
     format::Added,
     ids::{BookingId, DeskId, GroupId, HallId, SeriesId, SpaceId, UserId, WaitId, ZoneId},
     instant::{Instant, Interval, MINUTE_MS},
-    meetings::approval::Approval,
+    meetings::approval::{Approval, ApprovedAs},
     spaces::{calendar::LocalStart, layout::DeskKind},
 };
 use serde::{Deserialize, Serialize};
@@ -57,6 +57,10 @@ pub struct Booking {
     pub unavailable: Added<9, Unavailable>,
     /// Set if staff have waived it: this many minutes from its start are charged to nobody. Time that is added later is charged.
     pub waived_minutes: Added<9, u16>,
+    /// Set while a change waits for approval.
+    pub approved_as: Added<9, Box<ApprovedAs>>,
+    /// See [`Booking::recurring_event`].
+    pub is_recurring: Added<9, ()>,
 }
 
 /// An unconfirmed offer from the waitlist.
@@ -121,6 +125,12 @@ impl Booking {
     #[must_use]
     pub fn is_pending(&self) -> bool {
         self.approval.0.is_some_and(Approval::is_pending)
+    }
+
+    /// Its series, if calendars get that as one recurring event. A series from before format 9 has an event for each date.
+    #[must_use]
+    pub fn recurring_event(&self) -> Option<SeriesId> {
+        self.is_recurring.0.and(self.series)
     }
 
     #[must_use]

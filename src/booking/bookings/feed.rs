@@ -1,6 +1,10 @@
 //! The calendar feed record, which lets a calendar program fetch bookings without signing in.
 
-use crate::{instant::Instant, secret::TokenHash};
+use crate::{
+    ids::{DeskId, UserId},
+    instant::Instant,
+    secret::TokenHash,
+};
 use serde::{Deserialize, Serialize};
 
 /// A user's feed. Its token grants the feed and nothing else, and only the token's hash is stored.
@@ -10,4 +14,15 @@ pub struct Feed {
     pub token_hash: TokenHash,
     /// When that token was made.
     pub created_at: Instant,
+}
+
+/// The most rooms whose feeds one user has.
+pub const MAX_ROOM_FEEDS: usize = 100;
+
+/// A user's feed of a room's busy times.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RoomFeed {
+    pub user: UserId,
+    pub desk: DeskId,
+    pub feed: Feed,
 }

@@ -3,7 +3,7 @@
 //! Each is one atomic log entry. It creates ordinary bookings, each with its own user, version and events, and a reference to
 //! its group or series. The record here says who may cancel them together.
 //!
-//! The bookings of a group or series are not listed in it: ids of one entry are numbered in a row, so they are the ones that
+//! The bookings that a group or series is made with are not listed in it: ids of one entry are numbered in a row, so they are the ones that
 //! follow its own id.
 
 use super::{booking::Booking, recurrence::Recurrence};
@@ -12,16 +12,29 @@ use crate::{
     format::Added,
     ids::{BookingId, DeskId, GroupId, SeriesId, SpaceId, UserId},
     instant::Instant,
-    meetings::question::Answer,
+    meetings::{attendee::Person, question::Answer},
     reply::Refusal,
-    text::{Email, Title},
+    spaces::calendar::LocalDate,
+    text::{Description, Email, Title},
 };
 use serde::{Deserialize, Serialize};
 
 /// The most seats of one group.
 pub const MAX_SEATS: usize = 20;
-/// The maximum number of bookings in a series: as many as fit in one stored reply, changed bookings included.
-pub const MAX_OCCURRENCES: usize = 40;
+/// The most dates that a series is made with: a year of two weekdays.
+pub const MAX_OCCURRENCES: usize = 106;
+/// The most bookings of a series, with the cancelled ones and those that changes have added.
+pub const MAX_SERIES_BOOKINGS: usize = 2 * MAX_OCCURRENCES;
+
+/// Before format 9 a stored reply is one value, which holds 40 bookings.
+#[must_use]
+pub const fn max_occurrences(format: u32) -> usize {
+    if crate::format::has_invitations(format) {
+        MAX_OCCURRENCES
+    } else {
+        40
+    }
+}
 
 /// A seat of a group to be booked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -57,8 +70,33 @@ pub struct Series {
     pub user: UserId,
     pub rule: Recurrence,
     pub created_at: Instant,
-    /// How many bookings it has, cancelled ones included.
+    /// How many bookings it was made with.
     pub size: u16,
+    /// The date from which its rule counts. A series from before format 9 has none.
+    pub first: Added<9, LocalDate>,
+    /// The bookings that changes have added.
+    pub added: Added<9, Vec<BookingId>>,
+}
+
+/// Makes a new series one recurring event, and gives each date these details.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SeriesDetails {
+    /// See [`Series::first`].
+    pub first: LocalDate,
+    pub title: Option<Title>,
+    pub description: Option<Description>,
+    pub attendees: Vec<Person>,
+}
+
+/// New weekdays, or a new end.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NewDates {
+    pub rule: Recurrence,
+    /// Those of the change's bookings that are cancelled instead.
+    pub dropped: Vec<BookingId>,
+    /// The booking whose desk and details the added ones get, once it is changed.
+    pub template: BookingId,
+    pub added: Vec<Placement>,
 }
 
 /// A change of a series' bookings that start at `from` or later: of all of them, or of none.
@@ -72,6 +110,10 @@ pub struct SeriesChange {
     pub title: Option<Option<Title>>,
     /// All answers from now on, of each booking in `moves`.
     pub answers: Added<9, Vec<Vec<Answer>>>,
+    pub description: Added<9, Option<Description>>,
+    /// The whole list from now on.
+    pub attendees: Added<9, Vec<Person>>,
+    pub dates: Added<9, NewDates>,
 }
 
 impl SeriesChange {
@@ -91,9 +133,16 @@ impl Group {
 }
 
 impl Series {
-    /// Its bookings, in order of time as it was made.
+    /// Puts the added ones of its bookings in their places.
+    pub(crate) fn sort(&self, bookings: &mut [Booking]) {
+        if self.added.0.is_some() {
+            bookings.sort_by_key(|it| (it.interval.starts(), it.id));
+        }
+    }
+
+    /// Its bookings, in order of time as it was made, and then the added ones.
     pub fn bookings(&self) -> impl Iterator<Item = BookingId> + use<> {
-        following(self.id.number(), self.size)
+        following(self.id.number(), self.size).chain(self.added.0.clone().unwrap_or_default())
     }
 }
 

@@ -8,13 +8,14 @@ use crate::{
     instant::Instant,
     meetings::{attendee::Person, question::Answer},
     secret::TokenHash,
-    text::{DisplayName, Email, Notice, Title},
+    settings::Language,
+    text::{Description, DisplayName, Email, Notice, Title},
 };
 use serde::{Deserialize, Serialize};
 
 /// The most guest bookings of one host that have not ended. Staff have no other limit.
 pub const MAX_OPEN_GUESTS: u16 = 500;
-/// The most emails about new and changed bookings that one member's guests get on a UTC day.
+/// The most outside addresses that one member invites on a UTC day. Before format 9, the most emails.
 pub const MAX_GUEST_EMAILS_PER_DAY: u16 = 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,8 +27,18 @@ pub struct BookingInfo {
     pub answers: Added<8, Vec<Answer>>,
     /// The token by which a person without an account manages their request.
     pub request_token: Added<8, TokenHash>,
+    /// The language in which a person without an account has asked for it.
+    pub language: Added<9, Language>,
+    /// Set by the store if there is one of the texts below. Each is a value of its own, because together they may not fit one.
+    pub has_more: Added<9, ()>,
     /// Why staff have waived it.
-    pub waiver_reason: Added<9, Notice>,
+    #[serde(skip)]
+    pub waiver_reason: Option<Notice>,
+    #[serde(skip)]
+    pub description: Option<Description>,
+    /// The answers that staff have approved, if its user has changed them since.
+    #[serde(skip)]
+    pub approved_answers: Option<Vec<Answer>>,
 }
 
 /// The details of a new booking.
@@ -38,6 +49,7 @@ pub struct NewInfo {
     pub guest: Option<Guest>,
     pub answers: Added<8, Vec<Answer>>,
     pub attendees: Added<8, Vec<Person>>,
+    pub description: Added<9, Description>,
 }
 
 /// A visitor without an account.

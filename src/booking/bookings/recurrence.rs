@@ -2,9 +2,12 @@
 //!
 //! A series stores its rule for display. The proposer computes the dates, which travel in the command.
 //!
-//! As text it is a recurrence rule of iCalendar (RFC 5545, section 3.3.10). Weeks begin on Monday.
+//! As text it is a recurrence rule of iCalendar (RFC 5545, section 3.3.10).
 
-use crate::{format::Since, spaces::calendar::LocalDate};
+use crate::{
+    format::{Added, Since},
+    spaces::calendar::LocalDate,
+};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -15,7 +18,7 @@ const DAY_NAMES: [&str; 7] = ["MO", "TU", "WE", "TH", "FR", "SA", "SU"];
 pub enum Frequency {
     /// Days.
     Daily,
-    /// Weeks, Monday to Sunday.
+    /// Weeks.
     Weekly,
     /// Months, on one day of each.
     Monthly(Since<8>, MonthDay),
@@ -119,9 +122,11 @@ pub struct Recurrence {
     pub weekdays: Weekdays,
     /// The local date of the last time.
     pub until: LocalDate,
+    /// The day on which its weeks begin, if that is not Monday and makes a difference.
+    pub week_start: Added<9, u8>,
 }
 
-/// The RRULE. Its `UNTIL` is a local date, as in the calendars of people.
+/// The RRULE. Its `UNTIL` is a local date, as in the calendars of people. The alternate form (`{:#}`) has no end.
 impl fmt::Display for Recurrence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self.frequency {
@@ -140,6 +145,16 @@ impl fmt::Display for Recurrence {
             Frequency::Daily if self.weekdays == Weekdays::ALL => {}
             Frequency::Daily | Frequency::Weekly => write!(f, ";BYDAY={names}")?,
         }
+        if let Some(name) = self
+            .week_start
+            .0
+            .and_then(|it| DAY_NAMES.get(usize::from(it)))
+        {
+            write!(f, ";WKST={name}")?;
+        }
+        if f.alternate() {
+            return Ok(());
+        }
         let (year, month, day) = (self.until.year(), self.until.month(), self.until.day());
         write!(f, ";UNTIL={year:04}{month:02}{day:02}")
     }
@@ -157,6 +172,7 @@ mod tests {
             interval,
             weekdays: Weekdays::new(days.iter().copied()).unwrap(),
             until: "2026-03-31".parse().unwrap(),
+            week_start: Added(None),
         };
         for (rule, text) in [
             (

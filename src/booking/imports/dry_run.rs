@@ -85,6 +85,7 @@ impl DryRun {
             return;
         }
         let stay = Stay {
+            is_reserved: false,
             interval,
             booking,
             space: desk.space,

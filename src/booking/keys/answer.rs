@@ -1,7 +1,8 @@
 //! Idempotency: stored replies, so that a repeated request gets the same reply.
 //!
 //! Key: `0x40`, kind of dedup key 1 (0 client's, 1 node's), generation 4, dedup key 16.
-//! Value: [`Answer`].
+//! Value: [`Answer`]. One that is too long for a value, such as a year's series, is in parts under the key and a further byte, and
+//! the key itself then has [`IN_PARTS`].
 //!
 //! Time is divided into generations of one day. A reply is stored in the current generation and looked up in the current and
 //! the previous one, so it is found for one to two days. Older generations are at the front of their key space, where a few
@@ -15,7 +16,7 @@ use crate::{
     Stamp, codec,
     command::{DedupKey, Draw, Fingerprint},
     instant::{DAY_MS, Instant},
-    reply::{Outcome, Refusal, Reply},
+    reply::{MAX_REPLY_BYTES, Outcome, Refusal, Reply},
     store::{Order, Store, StoreMut},
 };
 use serde::{Deserialize, Serialize};
@@ -23,6 +24,8 @@ use serde::{Deserialize, Serialize};
 const KIND: u8 = 0x40;
 const CLIENT: u8 = 0;
 const NODE: u8 = 1;
+/// No encoded value begins with this byte.
+const IN_PARTS: u8 = 0xff;
 
 /// How long a generation lasts, in milliseconds.
 const GENERATION_MS: u64 = DAY_MS;
@@ -82,7 +85,17 @@ pub(crate) fn get(store: &dyn Store, dedup: DedupKey, now: Instant) -> Option<An
     let in_generation = |number| {
         let key = key(key_space, number, &bytes);
         let stored = store.get(&key)?;
-        let read = codec::decode_with::<Answer, _, { codec::MAX_DECODED_BYTES }>(&stored);
+        let whole = (stored[..] == [IN_PARTS]).then(|| {
+            let parts = store.scan(
+                &[&key[..], &[0]].concat(),
+                &super::after(&key),
+                Order::Ascending,
+                usize::MAX,
+            );
+            Vec::from_iter(parts.iter().flat_map(|(_, part)| part.iter().copied()))
+        });
+        let read =
+            codec::decode_with::<Answer, _, MAX_REPLY_BYTES>(whole.as_deref().unwrap_or(&stored));
         let (answer, draw) = super::readable(&key, read);
         Some(Answer { draw, ..answer })
     };
@@ -92,11 +105,15 @@ pub(crate) fn get(store: &dyn Store, dedup: DedupKey, now: Instant) -> Option<An
 /// Stores the reply for a key for which [`get`] has just found none.
 pub(crate) fn put_new(store: &mut dyn StoreMut, dedup: DedupKey, now: Instant, answer: &Answer) {
     let (key_space, bytes) = parts(dedup);
-    super::put_new_bytes(
-        store,
-        &key(key_space, generation(now), &bytes),
-        codec::encode_with(answer, answer.draw.as_ref()),
-    );
+    let key = key(key_space, generation(now), &bytes);
+    let mut value = codec::encode_with(answer, answer.draw.as_ref());
+    if value.len() > super::MAX_VALUE_BYTES {
+        for (part, number) in value.chunks(super::MAX_VALUE_BYTES).zip(0u8..) {
+            super::put_bytes(store, &[&key[..], &[number]].concat(), part.to_vec());
+        }
+        value = vec![IN_PARTS];
+    }
+    super::put_new_bytes(store, &key, value);
 }
 
 /// Returns the time at which all replies given up to `now` have expired.

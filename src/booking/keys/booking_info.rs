@@ -1,27 +1,62 @@
 //! The personal text of bookings: titles, guests and reasons for cancelling.
 //!
 //! Key: `0x78`, user 8, booking 8. Value: [`BookingInfo`]. The user comes first, so that erasing an account finds all of it.
+//! The longest texts are in `0xf1` to `0xf3`, by booking.
 
 use super::table::Table;
 use crate::{
     bookings::{booking::Booking, info::BookingInfo},
+    format::Added,
     ids::{BookingId, UserId},
+    meetings::question::Answer,
     store::{Store, StoreMut},
+    text::{Description, Notice},
 };
 
 const TABLE: Table<(UserId, BookingId), BookingInfo> = Table::new(0x78);
 
+const WAIVER_REASON: Table<BookingId, Option<Notice>> = Table::new(0xf1);
+const DESCRIPTION: Table<BookingId, Option<Description>> = Table::new(0xf2);
+const APPROVED_ANSWERS: Table<BookingId, Option<Vec<Answer>>> = Table::new(0xf3);
+
 /// A booking's text, which is empty if it has none. A booking that never had any costs no read.
 pub(crate) fn get(store: &dyn Store, booking: &Booking) -> BookingInfo {
     let stored = booking.info.0;
-    stored
+    let mut info = stored
         .and_then(|()| TABLE.get(store, (booking.user, booking.id)))
-        .unwrap_or_default()
+        .unwrap_or_default();
+    if info.has_more.0.is_some() {
+        info.waiver_reason = WAIVER_REASON.get(store, booking.id).flatten();
+        info.description = DESCRIPTION.get(store, booking.id).flatten();
+        info.approved_answers = APPROVED_ANSWERS.get(store, booking.id).flatten();
+    }
+    info
 }
 
 /// Stores a booking's text; an empty one is removed.
 pub(crate) fn put(store: &mut dyn StoreMut, booking: &Booking, info: &BookingInfo) {
-    TABLE.put_unless_default(store, (booking.user, booking.id), info);
+    let (id, key) = (booking.id, (booking.user, booking.id));
+    let has_more = info.waiver_reason.is_some()
+        || info.description.is_some()
+        || info.approved_answers.is_some();
+    if has_more
+        || TABLE
+            .get(store, key)
+            .is_some_and(|it| it.has_more.0.is_some())
+    {
+        WAIVER_REASON.put_unless_default(store, id, &info.waiver_reason);
+        DESCRIPTION.put_unless_default(store, id, &info.description);
+        APPROVED_ANSWERS.put_unless_default(store, id, &info.approved_answers);
+    }
+    let has_more = Added(has_more.then_some(()));
+    TABLE.put_unless_default(
+        store,
+        key,
+        &BookingInfo {
+            has_more,
+            ..info.clone()
+        },
+    );
 }
 
 /// At most `limit` bookings of a user that have a text.

@@ -2,7 +2,7 @@
 //!
 //! Key: `0x22`, space 8, UTC day 4, desk 8. Value: a [`Sheet`] of [`Taken`]: the bookings, not cancelled, that touch the day,
 //! each with its whole interval. A booking across midnight is on both days' sheets. A desk without bookings on a day has no
-//! sheet.
+//! sheet. The approved time of a [waiting change](crate::meetings::approval) is on the sheets too, under its booking's id.
 //!
 //! So whether a desk is free is one read for each day that the interval touches, and the
 //! availability of a whole space on a day is one scan.

@@ -15,7 +15,7 @@ use crate::{
     acme::PrivateKey,
     bookings::{
         booking::Booking,
-        feed::Feed,
+        feed::{Feed, RoomFeed},
         group_and_series::{Group, Series},
         review,
         waitlist::Wait,
@@ -222,8 +222,14 @@ pub(crate) const WAIT: Table<WaitId, Wait> = Table::new(0x2c);
 pub(crate) const WAIT_OF_USER: Table<(UserId, WaitId), bool> = Table::new(0x2e);
 pub(crate) const FEED: Table<UserId, Feed> = Table::new(0x61);
 pub(crate) const FEED_BY_TOKEN: Table<TokenHash, UserId> = Table::new(0x62);
+pub(crate) const ROOM_FEED: Table<(UserId, DeskId), RoomFeed> = Table::new(0xf4);
+pub(crate) const ROOM_FEED_BY_TOKEN: Table<TokenHash, RoomFeed> = Table::new(0xf5);
 
 // Meetings.
+/// The digests of the addresses that a member has invited on this UTC day, and whether each is a member's. A timer deletes them.
+pub(crate) const RECIPIENTS: Table<UserId, Vec<([u8; 32], bool)>> = Table::new(0xf6);
+/// The digests of the outside addresses that want no invitations.
+pub(crate) const OPTED_OUT: Index<[u8; 32]> = Index::new(0xf7);
 /// The bookings that await approval.
 pub(crate) const PENDING: Index<((), BookingId)> = Index::new(0xc0);
 /// Those of them that the public has asked for.

@@ -49,7 +49,7 @@ pub(crate) enum TimerKind {
     CustomerExpires = 45,
     /// Erases the reason of a waiver whose payer was erased before it. The id is the booking's.
     WaiverReasonExpires = 46,
-    /// Cancels a booking that is still pending at its start. The id is the booking's.
+    /// Ends a request or a change that is still pending at its start. The id is the booking's.
     RequestExpires = 48,
     /// Adds some users to the index of staff. The id is that of the last user who was looked at.
     IndexStaff = 49,
@@ -57,6 +57,8 @@ pub(crate) enum TimerKind {
     AttendeesExpire = 50,
     /// Likewise for a visitor, whose id it has.
     VisitorExpires = 51,
+    /// Deletes the addresses that count towards a daily limit. The id is the host's.
+    RecipientsExpire = 52,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -135,6 +137,7 @@ fn read(key: &[u8]) -> Timer {
             49 => TimerKind::IndexStaff,
             50 => TimerKind::AttendeesExpire,
             51 => TimerKind::VisitorExpires,
+            52 => TimerKind::RecipientsExpire,
             other => panic!("the state holds a timer of unknown kind {other}"),
         },
         id: super::number_at(key, 10),

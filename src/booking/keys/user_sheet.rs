@@ -30,7 +30,12 @@ pub struct Stay {
     pub space: SpaceId,
     /// In which zone: quotas may be the zone's own.
     pub zone: Option<ZoneId>,
+    /// Whether it is approved time that a [waiting change](crate::meetings::approval) does not cover. Only the rules read those.
+    pub is_reserved: bool,
 }
+
+/// The bit of the space's number that holds [`Stay::is_reserved`]. It is the highest of the ordinal, and no entry makes that many things.
+const RESERVED: u64 = 1 << 15;
 
 /// Represents no zone. No id has this number, because the first entry of a log is not a command.
 const NO_ZONE: u64 = 0;
@@ -44,14 +49,16 @@ impl Line for Stay {
 
     fn numbers(&self) -> impl IntoIterator<Item = u64> {
         let zone = self.zone.map_or(NO_ZONE, ZoneId::number);
-        [self.booking.number(), self.space.number(), zone]
+        let space = self.space.number() | if self.is_reserved { RESERVED } else { 0 };
+        [self.booking.number(), space, zone]
     }
 
     fn from_parts(interval: Interval, number: impl Fn(usize) -> u64) -> Stay {
         Stay {
             interval,
             booking: BookingId::from_number(number(0)),
-            space: SpaceId::from_number(number(1)),
+            space: SpaceId::from_number(number(1) & !RESERVED),
+            is_reserved: number(1) & RESERVED != 0,
             zone: (number(2) != NO_ZONE).then(|| ZoneId::from_number(number(2))),
         }
     }
@@ -78,11 +85,12 @@ pub(crate) fn from_day(
 ) -> Vec<Stay> {
     let of_kind = |kind| of_kind_from_day(store, user, kind, first, max_days);
     let mut stays: Vec<Stay> = DeskKind::ALL.into_iter().flat_map(of_kind).collect();
+    stays.retain(|stay| !stay.is_reserved);
     stays.sort_by_key(|stay| stay.interval.starts());
     stays
 }
 
-/// The stays of one kind on at most `max_days` sheets from a day on, in order, each once.
+/// The stays of one kind on at most `max_days` sheets from a day on, in order, each once, with the reserved ones.
 pub(crate) fn of_kind_from_day(
     store: &dyn Store,
     user: UserId,
@@ -138,7 +146,11 @@ pub(crate) fn by_start(
         let starts_here =
             |stay: &Stay| key(user, kind, stay.interval.starts().day())[..] == own[..];
         let sheet = super::read_sheet(&own, value);
-        let mut stays = Vec::from_iter(sheet.lines().filter(starts_here));
+        let mut stays = Vec::from_iter(
+            sheet
+                .lines()
+                .filter(|it: &Stay| !it.is_reserved && starts_here(it)),
+        );
         if order == Order::Descending {
             stays.reverse();
         }

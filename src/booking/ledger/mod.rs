@@ -14,8 +14,10 @@ use crate::{
     bookings::waitlist::Wanted,
     codec,
     command::Actor,
+    format::Since,
     ids::{
-        BlockId, BookingId, DeskId, DeviceId, GroupId, HallId, SpaceId, UserId, VisitorId, WaitId,
+        BlockId, BookingId, DeskId, DeviceId, GroupId, HallId, SeriesId, SpaceId, UserId,
+        VisitorId, WaitId,
     },
     instant::{Instant, Interval},
     mail::Topic,
@@ -294,7 +296,8 @@ pub enum EventKind {
     Approved {
         booking: BookingId,
     },
-    /// Staff declined a booking, or nobody decided in time. The cancellation's event comes just after.
+    /// Staff declined a booking, or nobody decided in time. The cancellation's event comes just after, or that of the
+    /// return to the approved place.
     Declined {
         booking: BookingId,
     },
@@ -352,6 +355,22 @@ pub enum EventKind {
         booking: BookingId,
         what: Exception,
     },
+    /// One person is to be sent one email about all that this entry did to a recurring event.
+    SeriesEmailDue {
+        since: Since<9>,
+        series: SeriesId,
+        /// The first date that it concerns.
+        booking: BookingId,
+        /// The attendee's number; `None` for the series' user.
+        number: Option<u16>,
+        topic: Topic,
+    },
+    /// An attendee has declined this booking, and perhaps other dates of its series.
+    AttendeeDeclined {
+        since: Since<9>,
+        booking: BookingId,
+        number: u16,
+    },
 }
 
 named! { EventKind:
@@ -398,6 +417,8 @@ named! { EventKind:
     EventKind::DeviceUsed { .. } => "device_used",
     EventKind::PlaceChanged { .. } => "place_changed",
     EventKind::OrganiserEmailDue { .. } => "organiser_email_due",
+    EventKind::SeriesEmailDue { .. } => "series_email_due",
+    EventKind::AttendeeDeclined { .. } => "attendee_declined",
     ;
     EventKind::Identity(what) => what.name(),
     EventKind::Webhook(it) => it.what.name(),
@@ -441,6 +462,8 @@ impl EventKind {
                 | EventKind::DeviceUsed { .. }
                 | EventKind::PlaceChanged { .. }
                 | EventKind::OrganiserEmailDue { .. }
+                | EventKind::SeriesEmailDue { .. }
+                | EventKind::AttendeeDeclined { .. }
                 | EventKind::Exception { .. }
         )
     }
@@ -493,6 +516,8 @@ impl EventKind {
             | EventKind::DeviceUsed { .. }
             | EventKind::PlaceChanged { .. }
             | EventKind::OrganiserEmailDue { .. }
+            | EventKind::SeriesEmailDue { .. }
+            | EventKind::AttendeeDeclined { .. }
             | EventKind::Exception { .. }
             | EventKind::ReminderDue { .. } => None,
         }
@@ -523,6 +548,8 @@ impl EventKind {
             | EventKind::AttendeeArrived { booking, .. }
             | EventKind::PlaceChanged { booking }
             | EventKind::Exception { booking, .. }
+            | EventKind::SeriesEmailDue { booking, .. }
+            | EventKind::AttendeeDeclined { booking, .. }
             | EventKind::ReminderDue { booking, .. } => Some(*booking),
             EventKind::WaitJoined { .. }
             | EventKind::WaitLeft { .. }

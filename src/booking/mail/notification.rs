@@ -8,7 +8,8 @@ use crate::{
     instant::Instant,
     keys,
     ledger::{Event, EventKind},
-    meetings::attendee::Attendee,
+    meetings::{attendee::Attendee, invitation::Meeting},
+    query,
     store::Store,
     text::Email,
 };
@@ -27,6 +28,8 @@ pub enum Addressee {
     Guest,
     /// By number.
     Attendee(u16),
+    /// The booking's user, about the reply of the attendee with this number.
+    HostOf(u16),
 }
 
 /// Emails of one thread say the same about the same thing to the same person. Each describes the state at the time when it is
@@ -41,8 +44,14 @@ pub struct Thread {
 impl Thread {
     #[must_use]
     pub fn of(kind: &EventKind) -> Option<Self> {
-        let (topic, subject) = subject(kind)?;
+        let (topic, mut subject) = subject(kind)?;
         let addressee = match *kind {
+            EventKind::SeriesEmailDue { series, number, .. } => {
+                // Its first booking stands for the series.
+                subject = Subject::Booking(BookingId::from_number(series.number() + 1));
+                number.map_or(Addressee::User, Addressee::Attendee)
+            }
+            EventKind::AttendeeDeclined { number, .. } => Addressee::HostOf(number),
             EventKind::GuestEmailDue { .. } => Addressee::Guest,
             EventKind::AttendeeEmailDue { number, .. } => Addressee::Attendee(number),
             _ => Addressee::User,
@@ -84,11 +93,7 @@ pub fn notification_of_any_age(
     event: &Event,
     now: Instant,
 ) -> Option<Notification> {
-    let Thread {
-        subject,
-        addressee,
-        topic,
-    } = Thread::of(&event.kind)?;
+    let (addressee, (topic, subject)) = (Thread::of(&event.kind)?.addressee, subject(&event.kind)?);
     let to = |user, address, has_account| Notification {
         email: EmailId::assigned(event.index, event.ordinal),
         topic,
@@ -106,32 +111,73 @@ pub fn notification_of_any_age(
         return Some(to(user, address_for(store, account, topic)?, true));
     };
     let booking = keys::BOOKING.get(store, booking)?;
+    let is_of_series = matches!(event.kind, EventKind::SeriesEmailDue { .. });
     // The email about its end tells the rest.
-    if topic == Topic::Changed && !booking.is_active() {
+    if topic == Topic::Changed && !booking.is_active() && !is_of_series {
         return None;
     }
     let user = match addressee {
+        Addressee::HostOf(_) => return None,
+        Addressee::User if is_of_series => {
+            let dates = query::dates_of(store, Meeting::of(&booking));
+            is_still_true(
+                topic,
+                booking.is_active(),
+                dates.iter().any(Booking::is_active),
+            )
+            .then_some(booking.user)?
+        }
         Addressee::User => {
-            is_news_for_user(store, event, topic, &booking, now).then_some(booking.user)?
+            let has_series_email = booking.recurring_event().is_some()
+                && matches!(topic, Topic::Booked | Topic::Changed | Topic::Cancelled);
+            (!has_series_email && is_news_for_user(store, event, topic, &booking, now))
+                .then_some(booking.user)?
         }
         // Its restoring has its own email, which may go first.
         Addressee::Guest if topic == Topic::Cancelled && booking.is_active() => return None,
         Addressee::Guest => {
             let guest = keys::booking_info::get(store, &booking).guest?;
-            return Some(to(booking.user, guest.person.email?, false));
+            let is_wanted = |it: &Email| booking.has_no_host() || !query::has_opted_out(store, it);
+            return Some(to(
+                booking.user,
+                guest.person.email.filter(is_wanted)?,
+                false,
+            ));
         }
         Addressee::Attendee(number) => match attendee_to_tell(store, &booking, number, topic)? {
             Attendee {
                 user: Some(user), ..
             } => user,
-            outsider => return Some(to(booking.user, outsider.person.email?, false)),
+            outsider => {
+                let address = outsider
+                    .person
+                    .email
+                    .filter(|it| !query::has_opted_out(store, it))?;
+                return Some(to(booking.user, address, false));
+            }
         },
     };
     // A suspended member keeps their bookings, and must be notified of changes to them.
     let account = keys::USER
         .get(store, user)
         .filter(|it| it.is_active() || topic != Topic::Reminder)?;
-    Some(to(user, address_for(store, account, topic)?, true))
+    // The preferences are about a member's own bookings.
+    let address = if addressee == Addressee::User {
+        address_for(store, account, topic)
+    } else {
+        account.email
+    };
+    Some(to(user, address?, true))
+}
+
+/// Whether an email about a meeting is still true, given whether its first date is on, and whether any is. A later change
+/// that makes it untrue has its own.
+fn is_still_true(topic: Topic, is_on: bool, is_any_on: bool) -> bool {
+    if topic == Topic::Cancelled {
+        !is_on
+    } else {
+        is_any_on
+    }
 }
 
 /// The address of an account that wants emails of this topic.
@@ -158,7 +204,16 @@ fn attendee_to_tell(
         return None;
     }
     let is_on = attendee.is_invited() && booking.is_active();
-    (is_on == (topic != Topic::Cancelled)).then_some(attendee)
+    let dates = query::dates_with(
+        store,
+        Meeting::of(booking),
+        number,
+        attendee.person.email.as_ref()?,
+    );
+    let is_any_on = dates
+        .iter()
+        .any(|it| it.attendee.is_invited() && it.booking.is_active());
+    is_still_true(topic, is_on, is_any_on).then_some(attendee)
 }
 
 /// The member to whom an event sends an invitation, if they still need one. It has no age limit: nothing else lets them know.
@@ -172,8 +227,8 @@ pub fn invitee(store: &dyn Store, event: &Event) -> Option<User> {
         .filter(|user| crate::imports::needs_invitation(store, user))
 }
 
-/// Whether the booking's user is told. Each booking of a series has an email of its own, because calendar programs take one event
-/// from an email.
+/// Whether the booking's user is told. Each booking of a series from before format 9 has an email of its own, because
+/// calendar programs take one event from an email.
 fn is_news_for_user(
     store: &dyn Store,
     event: &Event,
@@ -248,7 +303,9 @@ pub fn subject(kind: &EventKind) -> Option<(Topic, Subject)> {
         EventKind::HoldExpired { booking, .. } => of(Topic::HoldExpired, booking),
         EventKind::ReminderDue { booking, .. } => of(Topic::Reminder, booking),
         EventKind::GuestEmailDue { booking, topic }
-        | EventKind::AttendeeEmailDue { booking, topic, .. } => of(*topic, booking),
+        | EventKind::AttendeeEmailDue { booking, topic, .. }
+        | EventKind::SeriesEmailDue { booking, topic, .. } => of(*topic, booking),
+        EventKind::AttendeeDeclined { booking, .. } => of(Topic::Changed, booking),
         EventKind::WaitEnded { wait, .. } => Some((Topic::WaitEnded, Subject::Wait(*wait))),
         _ => None,
     }

@@ -2,7 +2,18 @@
 //!
 //! A pending booking holds its desk and is charged like any other. Only [`Approve`](super::MeetingCommand::Approve) approves it: no
 //! move, check-in or outage does. It expires when it would start, so a booking never runs while it is pending.
+//!
+//! A change of a booking that was certain keeps that booking's place as [`ApprovedAs`]. The time that the change does not cover stays on
+//! the sheets of the desk and the user, so every rule finds it, and a return to it needs no rule.
 
+use crate::{
+    bookings::{booking::Booking, review::Unavailable},
+    format::Added,
+    ids::{DeskId, HallId, SpaceId, ZoneId},
+    instant::{Instant, Interval},
+    spaces::{calendar::LocalStart, desk_kind::DeskKind},
+    statistics::Month,
+};
 use serde::{Deserialize, Serialize};
 
 /// The most pending requests from the public in one space, and the most of those that have one address.
@@ -43,5 +54,94 @@ impl Approval {
             Self::Declined | Self::Expired => Some("declined"),
             Self::Withdrawn => None,
         }
+    }
+}
+
+/// The place of a booking before a change that waits. The fields are those of [`Booking`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ApprovedAs {
+    pub space: SpaceId,
+    hall: HallId,
+    pub desk: DeskId,
+    pub interval: Interval,
+    slots: u16,
+    zone: Option<ZoneId>,
+    kind: Option<DeskKind>,
+    local: LocalStart,
+    check_in: Option<Interval>,
+    checked_in_at: Option<Instant>,
+    approval: Option<Approval>,
+    unavailable: Option<Unavailable>,
+    waived_minutes: Option<u16>,
+}
+
+impl From<&Booking> for ApprovedAs {
+    fn from(it: &Booking) -> Self {
+        Self {
+            space: it.space,
+            hall: it.hall,
+            desk: it.desk,
+            interval: it.interval,
+            slots: it.slots,
+            zone: it.zone,
+            kind: it.kind.0,
+            local: it.local,
+            check_in: it.check_in,
+            checked_in_at: it.checked_in_at,
+            approval: it.approval.0,
+            unavailable: it.unavailable.0,
+            waived_minutes: it.waived_minutes.0,
+        }
+    }
+}
+
+impl Booking {
+    /// The booking that it returns to if its waiting change is not approved.
+    #[must_use]
+    pub fn as_approved(&self) -> Option<Booking> {
+        let it = self.approved_as.0.as_ref()?;
+        Some(Booking {
+            space: it.space,
+            hall: it.hall,
+            desk: it.desk,
+            interval: it.interval,
+            slots: it.slots,
+            zone: it.zone,
+            kind: Added(it.kind),
+            local: it.local,
+            check_in: it.check_in,
+            checked_in_at: it.checked_in_at,
+            approval: Added(it.approval),
+            unavailable: Added(it.unavailable),
+            waived_minutes: Added(it.waived_minutes),
+            approved_as: Added(None),
+            ..self.clone()
+        })
+    }
+
+    /// The earlier of its start and its approved start.
+    #[must_use]
+    pub fn first_start(&self) -> Instant {
+        let (own, approved) = (self.interval.starts(), self.approved_as.0.as_ref());
+        approved.map_or(own, |it| own.min(it.interval.starts()))
+    }
+
+    /// The bookings that it is charged as. While a change waits, that is the longer of its two times, or both if they count against
+    /// different allowances.
+    pub fn as_charged(self) -> impl Iterator<Item = Booking> {
+        let Some(approved) = self.as_approved() else {
+            return [Some(self), None].into_iter().flatten();
+        };
+        let allowance = |it: &Booking| (it.kind(), Month::of(it.local.date));
+        let is_shared = allowance(&self) == allowance(&approved);
+        let is_covered = self.kind() == approved.kind() && self.interval.covers(approved.interval);
+        let both = if is_shared && approved.interval.length_ms() > self.interval.length_ms() {
+            [Some(approved), None]
+        } else if is_shared || is_covered || self.is_guest() {
+            [Some(self), None]
+        } else {
+            [Some(self), Some(approved)]
+        };
+        both.into_iter().flatten()
     }
 }

@@ -1,12 +1,13 @@
 //! The people who are invited to a room.
 //!
-//! An organiser must not learn whether an address has an account. So everything that they can observe is the same for members and
-//! outsiders: the stored name and address, the daily limit on emails, and the time of erasure. Only the delivery differs.
+//! An organiser must not learn whether an address has an account. So a member and an outsider look the same to them: the stored name
+//! and address, the time of erasure, and `emailed` once the daily limit is reached. Only outsiders use that limit up.
 
 use crate::{
     format::Added,
     ids::UserId,
     instant::Instant,
+    named::named,
     reply::{Invalid, Refusal},
     text::{DisplayName, Email},
 };
@@ -41,7 +42,7 @@ impl Person {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Attendee {
-    /// Its number within the booking, which never changes.
+    /// Its number within the booking, which never changes. All dates of a recurring event give a person the same one.
     pub number: u16,
     pub person: Person,
     /// The account that had the address when it was invited, or has verified it since. The organiser is never shown this.
@@ -54,6 +55,20 @@ pub struct Attendee {
     pub arrived_at: Option<Instant>,
     /// Set if they had declined when they were removed. Listing them again does not invite them.
     pub had_declined: Added<9, ()>,
+    /// Set if they have accepted the meeting at its present time.
+    pub accepted: Added<9, ()>,
+}
+
+/// An attendee's reply to an invitation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Response {
+    Accepted,
+    Declined,
+}
+
+named! { Response:
+    Response::Accepted => "accepted",
+    Response::Declined => "declined",
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,6 +82,16 @@ impl Attendee {
     #[must_use]
     pub fn is_invited(&self) -> bool {
         self.state == Attendance::Invited
+    }
+
+    /// `None` before a reply.
+    #[must_use]
+    pub fn response(&self) -> Option<Response> {
+        match self.state {
+            Attendance::Invited => self.accepted.0.map(|()| Response::Accepted),
+            Attendance::Declined => Some(Response::Declined),
+            Attendance::Removed => None,
+        }
     }
 }
 

@@ -3,20 +3,23 @@
 pub mod approval;
 pub mod attendee;
 pub mod device;
+pub mod invitation;
 pub mod question;
 pub mod visitor;
 
 use crate::{
     bookings::info::Guest,
     command::{Command, MoveTo, Placement},
-    format::Since,
-    ids::{BookingId, DeskId, DeviceId, SpaceId, UserId, VisitorId},
+    format::{Added, Since},
+    ids::{BookingId, DeskId, DeviceId, SeriesId, SpaceId, UserId, VisitorId},
     instant::Instant,
     secret::TokenHash,
-    text::{Notice, Title},
+    settings::Language,
+    text::{Description, Notice, Title},
 };
-use attendee::Person;
+use attendee::{Person, Response};
 use device::{DeviceAction, DeviceSettings};
+use invitation::{InvitationToken, LinkAction, Meeting};
 use question::Answer;
 use serde::{Deserialize, Serialize};
 
@@ -27,7 +30,7 @@ pub enum MeetingCommand {
         booking: BookingId,
         expected_version: Option<u32>,
     },
-    /// Declines a pending booking, which cancels it; a declined one stays as it is. Staff of its space.
+    /// Declines a pending booking, which cancels it or takes its change back; a declined one stays as it is. Staff of its space.
     Decline {
         booking: BookingId,
         expected_version: Option<u32>,
@@ -71,6 +74,7 @@ pub enum MeetingCommand {
         placement: Placement,
         guest: Guest,
         answers: Vec<Answer>,
+        language: Added<9, Language>,
     },
     /// Cancels the booking that this token has made. System only.
     WithdrawRequest {
@@ -103,6 +107,51 @@ pub enum MeetingCommand {
         token: TokenHash,
         action: DeviceAction,
     },
+    /// Approves or declines the pending bookings of a series. Staff of their space.
+    DecideSeries {
+        since: Since<9>,
+        series: SeriesId,
+        dates: Dates,
+        decision: Decision,
+    },
+    /// Replies to an invitation. The member who is invited.
+    Respond {
+        since: Since<9>,
+        meeting: Meeting,
+        response: Response,
+    },
+    /// An action by an invitation's link. System only.
+    UseInvitation {
+        since: Since<9>,
+        token: InvitationToken,
+        action: LinkAction,
+    },
+    /// Checks in to the booking that this token has made. System only.
+    CheckInRequest {
+        since: Since<9>,
+        token: TokenHash,
+    },
+    /// Gives the caller's feed of a room a new token, or ends it.
+    SetRoomFeed {
+        since: Since<9>,
+        desk: DeskId,
+        token: Option<TokenHash>,
+    },
+}
+
+/// Some bookings of a series.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Dates {
+    /// Those that start at these times or between them.
+    Between(Instant, Instant),
+    /// Those of these that still have these versions.
+    Seen(Vec<(BookingId, u32)>),
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Decision {
+    Approve,
+    Decline(Option<Notice>),
 }
 
 /// A change of a booking's details. `None` leaves one as it is.
@@ -113,6 +162,7 @@ pub struct DetailsChange {
     pub answers: Option<Vec<Answer>>,
     /// The whole list from now on.
     pub attendees: Option<Vec<Person>>,
+    pub description: Added<9, Option<Description>>,
 }
 
 impl From<MeetingCommand> for Command {

@@ -98,13 +98,16 @@ pub(crate) fn check_questions(
         Err(Invalid::Questions)
     } else if !questions.iter().all(has_its_options) {
         Err(Invalid::QuestionOptions)
-    } else if !questions.is_empty()
-        && codec::encode(record).len() + RECORD_OVERHEAD_BYTES > keys::MAX_VALUE_BYTES
-    {
+    } else if !questions.is_empty() && !fits(record) {
         Err(Invalid::QuestionText)
     } else {
         Ok(())
     }
+}
+
+/// Whether the record of a space or a zone with these details fits one value of the store.
+pub(crate) fn fits(details: &impl Serialize) -> bool {
+    codec::encode(details).len() + RECORD_OVERHEAD_BYTES <= keys::MAX_VALUE_BYTES
 }
 
 /// Refuses more answers than an honest proposer sends, which might not fit one value of the store.

@@ -6,7 +6,7 @@
 use crate::{
     bookings::booking::Booking,
     ids::{BookingId, UserId},
-    instant::{DAY_MS, Instant, Interval},
+    instant::{DAY_MS, Instant, Interval, UtcDay},
     keys::{self, user_sheet::Stay},
     spaces::{
         calendar::{LocalDate, LocalStart},
@@ -16,6 +16,7 @@ use crate::{
     store::Store,
 };
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeSet;
 
 /// The most bookings of guests, and the most no-shows, that are charged to one member in a month.
 const MAX_LISTED: usize = 4_096;
@@ -74,14 +75,25 @@ pub fn bookings(store: &dyn Store, user: UserId, month: Month) -> Vec<Booked> {
     for kind in DeskKind::ALL {
         let stays = keys::user_sheet::of_kind_from_day(store, user, kind, first, sheets);
         let near = stays.iter().filter(|stay| stay.interval.overlaps(around));
-        all.extend(near.map(|stay| Booked::from(&booking_of(store, stay))));
+        for booking in near.map(|stay| booking_of(store, stay)) {
+            add_charged(&mut all, booking);
+        }
     }
     let others =
         others_ending_after(store, user, around.starts()).filter(|(_, at)| at.overlaps(around));
     let others = others.filter_map(|(id, _)| keys::BOOKING.get(store, id));
-    all.extend(others.map(|booking| Booked::from(&booking)));
+    others.for_each(|booking| add_charged(&mut all, booking));
     all.retain(|it| Month::of(it.local.date) == month || it.days_in(month).next().is_some());
     all
+}
+
+/// A booking with a waiting change can be found several times.
+fn add_charged(all: &mut Vec<Booked>, booking: Booking) {
+    if booking.approved_as.0.is_none() {
+        all.push(Booked::from(&booking));
+    } else if all.iter().all(|it| it.id != booking.id) {
+        all.extend(booking.as_charged().map(|it| Booked::from(&it)));
+    }
 }
 
 /// The charged bookings that are on none of the user's sheets.
@@ -104,7 +116,7 @@ pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<
     let Some(starts) = in_utc(first).map(|utc| utc.widened(DAY_MS).starts()) else {
         return Vec::new();
     };
-    let stays = keys::user_sheet::from_day(store, user, starts.day(), MAX_LISTED);
+    let stays = all_stays(store, user, starts.day(), MAX_LISTED);
     let others = others_ending_after(store, user, starts).map(|(_, interval)| interval);
     let near = stays
         .iter()
@@ -119,6 +131,11 @@ pub(crate) fn booked_from(store: &dyn Store, user: UserId, first: Month) -> Vec<
     months.sort_unstable();
     months.dedup();
     months
+}
+
+fn all_stays(store: &dyn Store, user: UserId, first: UtcDay, sheets: usize) -> Vec<Stay> {
+    let of_kind = |kind| keys::user_sheet::of_kind_from_day(store, user, kind, first, sheets);
+    DeskKind::ALL.into_iter().flat_map(of_kind).collect()
 }
 
 fn booking_of(store: &dyn Store, stay: &Stay) -> Booking {
@@ -164,7 +181,23 @@ pub(crate) fn booked_ms(store: &dyn Store, user: UserId, month: Month) -> u64 {
         }
         part_in(month, stay.interval, booking_of(store, stay).local)
     };
-    let stays = keys::user_sheet::from_day(store, user, first, sheets);
-    let near = stays.iter().filter(|stay| stay.interval.overlaps(around));
-    near.filter_map(part).map(Interval::length_ms).sum()
+    let mut stays = all_stays(store, user, first, sheets);
+    stays.retain(|stay| stay.interval.overlaps(around));
+    let waiting = BTreeSet::from_iter(
+        stays
+            .iter()
+            .filter(|it| it.is_reserved)
+            .map(|it| it.booking),
+    );
+    let charged = waiting
+        .iter()
+        .filter_map(|id| keys::BOOKING.get(store, id))
+        .flat_map(Booking::as_charged);
+    let of_waiting = charged.filter_map(|it| part_in(month, it.interval, it.local));
+    let others = stays.iter().filter(|it| !waiting.contains(&it.booking));
+    others
+        .filter_map(part)
+        .chain(of_waiting)
+        .map(Interval::length_ms)
+        .sum()
 }

@@ -24,7 +24,7 @@ pub fn stays(store: &dyn Store, user: UserId, span: Interval) -> Vec<Stay> {
         for day in span.days() {
             let sheet = keys::user_sheet::get(store, user, kind, day);
             for stay in sheet.overlapping(span) {
-                if row.last() != Some(&stay) {
+                if !stay.is_reserved && row.last() != Some(&stay) {
                     row.push(stay);
                 }
             }
@@ -65,11 +65,32 @@ pub fn groups_of_organiser(store: &dyn Store, user: UserId, now: Instant) -> Vec
     keys::GROUP_OF_ORGANISER.list_of(store, user, Some(past), MAX_PAGE_ITEMS)
 }
 
-/// A series with its bookings, in order of time as it was made.
+/// The booking that has a line of a desk's sheet. For approved time that is reserved, it has that line's place.
+#[must_use]
+pub fn booking_on_sheet(
+    store: &dyn Store,
+    desk: crate::ids::DeskId,
+    taken: &crate::keys::desk_sheet::Taken,
+) -> Option<Booking> {
+    let booking = booking(store, taken.booking)?;
+    match booking.as_approved() {
+        Some(approved) if (booking.desk, booking.interval) != (desk, taken.interval) => {
+            Some(Booking {
+                interval: taken.interval,
+                approval: booking.approval,
+                ..approved
+            })
+        }
+        _ => Some(booking),
+    }
+}
+
+/// A series with its bookings, in order of time as it was made. One with added dates is in order of start.
 #[must_use]
 pub fn series(store: &dyn Store, id: SeriesId) -> Option<(Series, Vec<Booking>)> {
     let series = keys::SERIES.get(store, id)?;
-    let bookings = parts(store, series.bookings());
+    let mut bookings = parts(store, series.bookings());
+    series.sort(&mut bookings);
     Some((series, bookings))
 }
 

@@ -16,7 +16,7 @@ use crate::{
         question::Answer,
     },
     store::Store,
-    text::{Label, Notice, TimeZoneName, Title},
+    text::{Description, Label, Notice, TimeZoneName, Title},
 };
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,7 +33,11 @@ pub enum Reader {
     Display {
         shows_titles: bool,
     },
-    /// An attendee without an account.
+    /// An attendee, in an email or by its link. `is_verified` says that the address is proven to be a member's.
+    Invitee {
+        is_verified: bool,
+    },
+    /// Anybody else without an account.
     Outsider,
 }
 
@@ -69,9 +73,16 @@ pub struct BookingDetails {
     pub notice: Option<Notice>,
     pub waiver_reason: Option<Notice>,
     pub title: Option<Title>,
+    pub description: Option<Description>,
     /// `None` also where the guest's data has been erased.
     pub guest: Option<StoredGuest>,
     pub answers: Vec<Answer>,
+    /// The answers that staff have approved, if they have changed since.
+    pub approved_answers: Option<Vec<Answer>>,
+    /// The language of a request from the public.
+    pub language: Option<crate::settings::Language>,
+    /// The label of the approved desk, while a change waits.
+    pub approved_label: Option<Label>,
     /// Those who are invited or have declined.
     pub attendees: Vec<Attendee>,
 }
@@ -94,23 +105,44 @@ pub fn booking_details(
         answers,
         request_token,
         waiver_reason,
+        description,
+        approved_answers,
+        language,
+        has_more: _,
     } = keys::booking_info::get(store, &booking);
-    let mut attendees = super::attendees(store, &booking);
+    let has_account = matches!(reader, Reader::Account(_) | Reader::Proposer { .. });
+    let mut attendees = if has_account {
+        super::attendees(store, &booking)
+    } else {
+        Vec::new()
+    };
     let bulk_notice =
         (booking.cancelled_at).and_then(|_| keys::notice::get(store, booking.index, booking.id));
     let has_text = booking.info.0.is_some() || bulk_notice.is_some();
     let audience = has_text.then(|| reader.audience(store, &booking, &attendees));
     let is = |wanted| audience == Some(wanted);
-    // Staff write the reason for declining.
-    let sees_reason = is(Holder) || is(Guest) && booking.approval.0 == Some(Approval::Declined);
+    // Staff write the reason for declining, and every reason of a guest without a host.
+    let is_requester = is(Guest) && booking.has_no_host();
+    let sees_reason =
+        is(Holder) || is_requester || is(Guest) && booking.approval.0 == Some(Approval::Declined);
+    let is_display = matches!(reader, Reader::Display { .. });
+    let approved_desk = booking
+        .approved_as
+        .0
+        .as_ref()
+        .and_then(|it| super::desk(store, it.desk));
     let sees_answers = is(Holder) || is(Guest) && request_token.0.is_some();
     attendees.retain(|it| is(Holder) && it.state != Attendance::Removed);
     Some(BookingDetails {
         title: title.filter(|_| is(Holder) || is(Attendee)),
         guest: guest.filter(|_| is(Holder) || is(Guest)),
         notice: (reason.filter(|_| sees_reason))
-            .or(bulk_notice.filter(|_| is(Holder) || is(Colleague))),
-        waiver_reason: waiver_reason.0.filter(|_| is(Holder)),
+            .or(bulk_notice.filter(|_| is(Holder) || is(Colleague) || is_requester)),
+        waiver_reason: waiver_reason.filter(|_| is(Holder)),
+        description: description.filter(|_| is(Holder) || is(Attendee) && !is_display),
+        approved_answers: approved_answers.filter(|_| is(Holder)),
+        language: language.0,
+        approved_label: approved_desk.map(|it| it.label),
         answers: answers.0.filter(|_| sees_answers).unwrap_or_default(),
         attendees,
         booking,
@@ -133,7 +165,12 @@ impl Reader {
             Self::Display { shows_titles } if shows_titles && !booking.is_pending() => {
                 Audience::Attendee
             }
-            Self::Display { .. } | Self::Outsider => Audience::Outsider,
+            Self::Invitee { is_verified }
+                if is_verified || super::is_trusted_host(store, booking.user) =>
+            {
+                Audience::Attendee
+            }
+            Self::Display { .. } | Self::Invitee { .. } | Self::Outsider => Audience::Outsider,
         }
     }
 }

@@ -3,7 +3,7 @@
 use crate::{
     bookings::{
         booking::{Booking, BookingStatus},
-        feed::Feed,
+        feed::{Feed, RoomFeed},
     },
     ids::{BookingId, UserId},
     instant::{Instant, Interval},
@@ -25,6 +25,27 @@ pub fn feed(store: &dyn Store, user: UserId) -> Option<Feed> {
 #[must_use]
 pub fn feed_by_token(store: &dyn Store, hash: TokenHash) -> Option<UserId> {
     keys::FEED_BY_TOKEN.get(store, hash)
+}
+
+#[must_use]
+pub fn room_feed_by_token(store: &dyn Store, hash: TokenHash) -> Option<RoomFeed> {
+    keys::ROOM_FEED_BY_TOKEN.get(store, hash)
+}
+
+#[must_use]
+pub fn room_feeds(store: &dyn Store, user: UserId) -> Vec<RoomFeed> {
+    keys::ROOM_FEED.all_of(store, user)
+}
+
+/// Whether a user may see when a desk is busy.
+#[must_use]
+pub fn may_follow_room(store: &dyn Store, user: UserId, desk: &Desk) -> bool {
+    let (account, space) = (super::user(store, user), super::space(store, desk.space));
+    account.zip(space).is_some_and(|(account, space)| {
+        let is_hidden =
+            space.is_private() && crate::accounts::unproven::is_stranger(store, &account);
+        account.is_active() && !is_hidden && !space.is_archived() && !desk.is_archived()
+    })
 }
 
 /// Returns a user's bookings that overlap a window: those that hold a desk, and any of the newest cancelled bookings that would

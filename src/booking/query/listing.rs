@@ -151,6 +151,7 @@ pub fn bookings_by_start(
             .filter(|place| after.is_none_or(|after| *place > after))
             .collect();
         row.sort_unstable();
+        row.dedup();
         for place in row {
             if items.len() == limit || examined == MAX_EXAMINED {
                 return Page {
@@ -161,7 +162,8 @@ pub fn bookings_by_start(
             examined += 1;
             cursor = Some(place);
             let booking = booking(store, place.1).expect("a sheet names bookings that exist");
-            if filter.takes(&booking, now) {
+            let is_reserved_time = (booking.space, booking.interval.starts()) != (space, place.0);
+            if !is_reserved_time && filter.takes(&booking, now) {
                 items.push(booking);
             }
         }

@@ -10,6 +10,7 @@ mod details;
 mod events;
 mod feeds;
 mod history;
+mod invitations;
 mod listing;
 mod mail;
 pub(crate) mod meetings;
@@ -31,15 +32,23 @@ pub use accounts::{
 };
 pub use audit::{AuditFilter, MAX_WALKED, Place, audit, last_record_upto, walk};
 pub use bookings::{
-    booking, bookings_of_user, group, group_interval, groups_of_organiser, series, stays,
+    booking, booking_on_sheet, bookings_of_user, group, group_interval, groups_of_organiser,
+    series, stays,
 };
 pub use details::{BookingDetails, Reader, booking_details};
 pub use events::{
     Changes, changes_of, event_of_email, event_of_message, event_of_wait, events_of_entry, head,
     ledger, ledger_before,
 };
-pub use feeds::{blocks_of_desk, bookings_within, changed_at, feed, feed_by_token};
+pub use feeds::{
+    blocks_of_desk, bookings_within, changed_at, feed, feed_by_token, may_follow_room,
+    room_feed_by_token, room_feeds,
+};
 pub use history::{history, is_history_indexed};
+pub use invitations::{
+    InvitedDate, dates_of, dates_with, has_accepted, has_opted_out, invitation, invitation_token,
+    is_trusted_host, recipient,
+};
 pub use listing::{
     BookingFilter, StartCursor, UserCursor, UserFilter, bookings_by_start, bookings_newest,
     users_filtered,

@@ -15,14 +15,14 @@ use super::{
     removal::Archived,
     rules::check_closures,
 };
-use crate::meetings::question::{Question, check_questions};
-use crate::text::{Label, Name, Slug, TimeZoneName};
 use crate::{
     branding::image::ImageId,
     format::Added,
     ids::{HallId, SpaceId, ZoneId},
     instant::Instant,
+    meetings::question::{Question, check_questions},
     reply::Invalid,
+    text::{Label, Name, Slug, StreetAddress, TimeZoneName},
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -84,6 +84,8 @@ pub struct SpaceDetails {
     pub visibility: Added<7, Visibility>,
     /// The questions that a booking answers; `None` if there are none. They are a rule, but [`Rules`] is `Copy`.
     pub questions: Added<8, Vec<Question>>,
+    /// Invitations name it.
+    pub address: Added<9, StreetAddress>,
 }
 
 /// The visibility of a space.
@@ -148,6 +150,9 @@ impl SpaceDetails {
         )?;
         check_closures(&self.closures)?;
         check_questions(self.questions(), self)?;
+        if self.address.0.is_some() && !crate::meetings::question::fits(self) {
+            return Err(Invalid::Closures);
+        }
         self.rules.validate()
     }
 }

@@ -82,6 +82,7 @@ async fn page(ctx: &PageContext, sent: Sent<'_>, done: Option<&str>) -> PageResu
             }
             (sessions_card(ctx, &sessions.indexed.value))
             (calendar_card(ctx, sent.calendar))
+            (crate::meetings::room_feed::list(ctx).await?)
             (notifications::card(ctx, &preferences.indexed.value))
             (privacy::card(ctx, &user.indexed.value))
             (data_card(ctx, sent.erase, is_only_admin))

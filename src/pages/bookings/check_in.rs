@@ -55,8 +55,9 @@ pub(crate) async fn at_desk(
     let mut bookings = own.iter().map(|placed| &placed.shown.details.booking);
     let is_expected = bookings
         .any(|it| it.desk == desk.id && (it.is_running(now) || check_in_due(it, now).is_some()));
+    let is_attendee = crate::meetings::attendees::is_expected_at(&ctx, desk.id).await?;
     let (mut ends, mut elsewhere) = (Vec::new(), None);
-    if !is_expected {
+    if !is_expected && !is_attendee {
         ends = service.walk_in_ends(&caller, desk.id).await?;
         elsewhere = own.iter().find(|it| {
             it.running.is_some()
@@ -77,7 +78,7 @@ pub(crate) async fn at_desk(
                     .is_some()
             })
         }
-        None => ends.is_empty() && own.iter().all(|it| it.desk.id != desk.id),
+        None => !is_attendee && ends.is_empty() && own.iter().all(|it| it.desk.id != desk.id),
     };
     let query = query.unwrap_or_default();
     let mut pairs = form_urlencoded::parse(query.as_bytes());
@@ -139,6 +140,13 @@ pub(crate) async fn by_code(ctx: PageContext, Path(desk): Path<String>, form: Fo
     let service = ctx.service();
     let call = || service.check_in_at_desk(&caller, &keyed, form.channel(), desk, &scan);
     match write(call).await.0 {
+        Ok(indexed) if indexed.value.details.booking.user != caller.user => Ok(
+            crate::shared::notice::Notice::new(ctx.locale.t("attendance-arrived")).at(
+                &ctx,
+                "/bookings",
+                "",
+            ),
+        ),
         Ok(indexed) => {
             let booking = indexed.value.details.booking.id;
             Ok(redirect(

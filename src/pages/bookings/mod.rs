@@ -9,6 +9,7 @@ pub(crate) mod guests;
 mod list;
 pub(crate) mod running;
 pub(crate) mod series;
+pub(crate) mod series_change;
 pub(crate) mod series_page;
 pub(crate) mod terms;
 pub(crate) mod title;
@@ -219,6 +220,7 @@ fn booking_main(
                 }
                 @if booking.is_pending() {
                     p { (locale.t("pending-why")) @if is_anothers { " " a href="/admin/requests" { (locale.t("requests")) } } }
+                    (details::take_back(ctx, booking))
                 }
                 @if let Some(why) = booking.unavailable.0.filter(|_| status != BookingStatus::Past) {
                     p.alert { strong { (locale.t(unavailable_id(why))) ". " } @if booking.is_active() && booking.checked_in_at.is_none() { (locale.t("unavailable-why")) } }
@@ -235,6 +237,7 @@ fn booking_main(
                     (title::editor(ctx, &placed.shown.details))
                     (asked.editor(ctx, &placed.shown.details))
                     p { a href={ "/bookings/" (booking.id) "/calendar.ics" } download { (locale.t("add-to-calendar")) } }
+                    @if asked.is_room && !is_hidden && !is_archived { (crate::meetings::room_feed::link(ctx, booking.desk)) }
                 }
                 @if upcoming && !is_anothers { p.links { (guests::link(ctx, &placed.space, None, Some(time))) } }
                 @if upcoming {

@@ -33,7 +33,7 @@ use crate::{
     spaces::{SelectedTime, another_desk, when},
 };
 
-const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
+pub(super) const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 /// The repeat options: the name in forms and messages, the frequency and the interval.
 const FREQUENCIES: [(&str, &str, u8); 5] = [
     ("week", "week", 1),
@@ -187,7 +187,10 @@ fn form_main(
                 p { (locale.t_with("series-first", &[("date", locale.date(day.date).into())])) }
                 (frequency(ctx, when, sent))
                 (until.show(ctx, sent.problem))
-                (asked.question_inputs(ctx, sent.form, sent.problem))
+                @if asked.is_room && ctx.service().has_invitations() {
+                    (super::title::title_input(ctx, &sent.text("title").unwrap_or_default(), sent.problem))
+                    (asked.inputs(ctx, sent.form, sent.problem))
+                } @else { (asked.question_inputs(ctx, sent.form, sent.problem)) }
                 (asked.approval_note(ctx, "approval-needed"))
                 (super::terms::before_booking(ctx, day.space.id, &[desk.id], Some(when.time.from)))
                 p #total role="status" { (total(ctx, when, desk.kind(), sent, &until.value)) }
@@ -273,15 +276,20 @@ fn frequency(ctx: &PageContext, when: &SelectedTime, sent: &Sent<'_>) -> Markup 
                 }
             }
         }
-        fieldset.chips { legend { (locale.t("series-weekdays")) }
-            @for (number, name) in WEEKDAYS.iter().enumerate() {
-                label.chip {
-                    input type="checkbox" name="weekday" value=(name) checked[sent.has_weekday(day.date, number)];
-                    span { (locale.t(&format!("weekday-{}-short", number + 1))) }
-                }
+        (weekday_chips(ctx, |number| sent.has_weekday(day.date, number)))
+    }
+}
+
+/// `is_ticked` takes a weekday's number from Monday.
+pub(super) fn weekday_chips(ctx: &PageContext, is_ticked: impl Fn(usize) -> bool) -> Markup {
+    html! { fieldset.chips { legend { (ctx.locale.t("series-weekdays")) }
+        @for (number, name) in WEEKDAYS.iter().enumerate() {
+            label.chip {
+                input type="checkbox" name="weekday" value=(name) checked[is_ticked(number)];
+                span { (ctx.locale.t(&format!("weekday-{}-short", number + 1))) }
             }
         }
-    }
+    } }
 }
 
 /// Renders every refused occurrence with its reason and alternatives.
@@ -349,8 +357,12 @@ async fn series_of(ctx: &PageContext, form: &Form) -> Result<NewSeries, Failure>
             .answers(form),
         ..repeating(&form.text("every"), first, is_ticked)
     };
+    let info = Asked::info(form)?;
     if form.text("every") != "day" {
-        return request.parse();
+        return Ok(NewSeries {
+            info,
+            ..request.parse()?
+        });
     }
     // "Every day" is each day on which the desk can be booked. Its zone may have other hours and closures than the space.
     let mut desks = whole.halls.iter().flat_map(|(_, desks)| desks);
@@ -363,7 +375,10 @@ async fn series_of(ctx: &PageContext, form: &Form) -> Result<NewSeries, Failure>
     let open = (0..WEEKDAYS.len()).filter(is_open);
     let open: Vec<String> = open.map(|number| WEEKDAYS[number].to_owned()).collect();
     request.weekdays = (!open.is_empty()).then_some(open);
-    let mut wanted = request.parse()?;
+    let mut wanted = NewSeries {
+        info,
+        ..request.parse()?
+    };
     wanted
         .except
         .extend(details.closures.iter().map(|it| it.date));
@@ -399,7 +414,10 @@ async fn conflicts_page(ctx: &PageContext, form: &Form, failure: Failure) -> Pag
         _ => return Err(PageError::of_form(failure, ctx, form)),
     };
     let problem = Problem::from(failure);
-    if !matches!(problem.code(), Code::Conflicts | Code::InvalidFields) {
+    if !matches!(
+        problem.code(),
+        Code::Conflicts | Code::InvalidFields | Code::OverCapacity
+    ) {
         return Err(problem.into());
     }
     form_again(ctx, form, Some(&problem), &parts).await

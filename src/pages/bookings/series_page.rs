@@ -1,25 +1,30 @@
-//! The page of a series: its bookings, changing them, and cancelling some or all.
+//! The page of a series: its bookings and people, and cancelling some or all.
 
 use std::collections::BTreeMap;
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{
-    bookings::wire::series::{SeriesCancelRequest, SeriesChangeRequest},
+    bookings::wire::series::SeriesCancelRequest,
     problem::{Code, Problem},
 };
 use mesto_booking::{
     Instant,
     bookings::recurrence::{Frequency, MonthDay, Recurrence, Weekdays},
     ids::SeriesId,
-    spaces::layout::Desk,
+    query::BookingDetails,
 };
 use mesto_service::{
     Failure, RefusedPart,
-    bookings::{my_bookings::BookingWithPlace, series::ShownSeries},
+    bookings::{series::ShownSeries, series_change::Bound},
 };
 
-use super::{group_page::is_open, row, series::in_the_way};
+use super::{
+    group_page::is_open,
+    row,
+    series::in_the_way,
+    series_change::{change_form, desks_like},
+};
 use crate::{
     PageError, PageResult,
     meetings::details::Asked,
@@ -28,7 +33,7 @@ use crate::{
         context::PageContext,
         dates,
         form::Form,
-        input::{Input, alert, choice},
+        input::{Input, alert},
         layout::{NavItem, Page, icon, redirect},
         links,
         locale::Locale,
@@ -36,9 +41,9 @@ use crate::{
 };
 
 /// A form that was refused.
-struct Refused<'a> {
-    form: &'a Form,
-    problem: Problem,
+pub(super) struct Refused<'a> {
+    pub(super) form: &'a Form,
+    pub(super) problem: Problem,
     parts: Vec<RefusedPart>,
 }
 
@@ -76,22 +81,26 @@ async fn page(
         may_need_approval |= Asked::at(ctx, desk).await.needs_approval;
     }
     // The URL may be revisited later, so show the note only if it is still true.
-    let note = note
-        .filter(|it| *it == "cancelled" || matches!(*it, "booked" | "changed") && !open.is_empty());
+    let note = note.filter(|it| {
+        *it == "cancelled" || matches!(*it, "booked" | "changed" | "partly") && !open.is_empty()
+    });
     let problem = refused.map(|it| &it.problem);
     let is_pending = open.iter().any(|it| it.shown.details.booking.is_pending());
     let main = html! {
         @if let Some(note) = note {
-            div.banner.done role="status" { (icon("check")) strong { (locale.t(&if is_pending && note != "cancelled" { "done-requested".to_owned() } else { format!("done-series-{note}") })) }
+            div.banner.done role="status" { (icon("check")) strong { (locale.t(&if is_pending && matches!(note, "booked" | "changed") { "done-requested".to_owned() } else { format!("done-series-{note}") })) }
                 @if note == "cancelled" { (super::promoted_after(ctx, &caller, &placed)) } }
         }
         p.eyebrow { (locale.t("series")) }
         h1 { (describe_rule(locale, &series.rule)) }
+        @if let Some(next) = open.first() { dl.facts {
+            (super::title::facts(ctx, &next.shown.details)) (crate::meetings::details::facts(ctx, &next.shown.details))
+        } }
         @if problem.is_some_and(|it| it.code() == Code::Conflicts) { div.alert role="alert" { strong { (locale.t("series-not-changed")) } } }
         @else { (alert(ctx, problem)) }
         @if let Some(refused) = refused { (in_the_way(ctx, &refused.parts)) }
         @if !open.is_empty() {
-            div.series-edit { (change_form(ctx, id, (&open, &desks), may_need_approval, refused)) (holiday_form(ctx, id, refused)) }
+            div.series-edit { (change_form(ctx, &series, (&open, &desks), may_need_approval, refused)) (holiday_form(ctx, id, refused)) }
         }
         ol.bookings { @for placed in &placed { (row(ctx, placed, now)) } }
         div.actions {
@@ -105,27 +114,8 @@ async fn page(
     Ok(page.at_index(found.indexed.index, found.stale).show(ctx))
 }
 
-/// The desks in use that have the kind and the space of a booking's desk.
-async fn desks_like(ctx: &PageContext, placed: &BookingWithPlace) -> Vec<Desk> {
-    let slug = placed.space.details.slug.as_str();
-    let Ok(whole) = read(|consistency| ctx.service().space(ctx.viewer(), consistency, slug)).await
-    else {
-        return Vec::new();
-    };
-    let desks = whole
-        .indexed
-        .value
-        .halls
-        .iter()
-        .flat_map(|(_, desks)| desks);
-    desks
-        .filter(|it| it.active && it.kind() == placed.desk.kind())
-        .cloned()
-        .collect()
-}
-
 /// An input with its name, type and message, which shows what was sent.
-fn input(
+pub(super) fn input(
     ctx: &PageContext,
     (name, kind, label): (&str, &str, &str),
     required: bool,
@@ -143,53 +133,6 @@ fn input(
     html! { div { (input.show(ctx, refused.map(|it| &it.problem))) } }
 }
 
-fn change_form(
-    ctx: &PageContext,
-    id: SeriesId,
-    (open, desks): (&[&BookingWithPlace], &[Desk]),
-    may_need_approval: bool,
-    refused: Option<&Refused<'_>>,
-) -> Markup {
-    let (locale, refused) = (
-        &ctx.locale,
-        refused.filter(|it| it.form.path().ends_with("/change")),
-    );
-    let sent = |name| refused.map(|it| it.form.text(name)).unwrap_or_default();
-    let dates = open.iter().map(|it| {
-        let (starts, zone) = (
-            it.shown.details.booking.interval.starts(),
-            &it.shown.details.time_zone,
-        );
-        (
-            links::instant(starts),
-            locale.short_date(dates::local_date(starts, zone)),
-        )
-    });
-    let unchanged = (String::new(), locale.t("series-unchanged"));
-    let desks = [unchanged].into_iter().chain(
-        desks
-            .iter()
-            .map(|it| (it.id.to_string(), it.label.to_string())),
-    );
-    html! {
-        details.card open[refused.is_some()] { summary { (locale.t("series-change")) }
-            form.stack method="post" action={ "/series/" (id) "/change" } data-send {
-                (ctx.hidden_fields())
-                p.hint { (locale.t("series-change-hint")) }
-                @if may_need_approval { p.hint { (locale.t("approval-again")) } }
-                div.columns {
-                    (choice("from", &locale.t("series-change-from"), dates, &sent("from")))
-                    (choice("desk", &locale.t("where"), desks, &sent("desk")))
-                    (input(ctx, ("start_time", "time", "from"), false, refused))
-                    (input(ctx, ("end_time", "time", "to"), false, refused))
-                    (input(ctx, ("title", "text", "title"), false, refused))
-                }
-                button.main { (locale.t("series-change-confirm")) }
-            }
-        }
-    }
-}
-
 fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) -> Markup {
     let refused = refused.filter(|it| it.form.path().ends_with("/cancel"));
     html! {
@@ -204,32 +147,6 @@ fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) 
             }
         }
     }
-}
-
-/// Changes the upcoming bookings from a date on. A blank field changes nothing.
-pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, id, keyed) = (ctx.member()?.caller, series_id(&id)?, form.write());
-    let request = SeriesChangeRequest {
-        from: form.optional("from"),
-        desk: form.optional("desk"),
-        start_time: form.optional("start_time"),
-        // A time input cannot say 24:00.
-        end_time: form
-            .optional("end_time")
-            .map(|it| it.replace("00:00", "24:00")),
-        title: form.optional("title").map(Some),
-        answers: crate::meetings::questions::changed(&form),
-    };
-    let changed = async {
-        let edit = request.parse()?;
-        write(|| {
-            ctx.service()
-                .change_series(&caller, &keyed, form.channel(), id, &edit)
-        })
-        .await
-        .0
-    };
-    after(&ctx, id, &form, changed.await.map(|_| "changed")).await
 }
 
 /// Cancels the series' bookings that can still be cancelled, either all or those within a range.
@@ -255,12 +172,22 @@ pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
         .zip(form.text("until").parse().ok());
     let result = cancelled.await.and_then(|series| {
         let bookings = series.value.bookings.iter().map(|it| &it.details);
+        let (from, until) = request.parse()?;
+        let is_meant = |it: &BookingDetails| {
+            Bound::are_around([from, until], it.booking.interval.starts(), &it.time_zone)
+        };
+        let now = Instant::from_ms(ctx.service().now_ms());
+        let stays = |it: &BookingDetails| {
+            it.booking.is_active() && it.booking.interval.ends() > now && is_meant(it)
+        };
+        let has_rest = bookings.clone().any(stays);
         let mut dates =
             bookings.map(|it| dates::local_date(it.booking.interval.starts(), &it.time_zone));
         match holiday {
             Some((first, last)) if !dates.any(|it| it >= first && it <= last) => Err(
                 Failure::field("/until", "no_dates", "the series has no date then"),
             ),
+            _ if has_rest => Ok("partly"),
             _ => Ok("cancelled"),
         }
     });
@@ -268,7 +195,7 @@ pub(crate) async fn cancel(ctx: PageContext, Path(id): Path<String>, form: Form)
 }
 
 /// Shows the series with the note that `result` names, or with what is wrong with the form.
-async fn after(
+pub(super) async fn after(
     ctx: &PageContext,
     id: SeriesId,
     form: &Form,
@@ -285,6 +212,7 @@ async fn after(
     let parts = match failure {
         Failure::Refused(refused) if problem.code() == Code::Conflicts => refused.parts,
         Failure::Fields(_) => Vec::new(),
+        Failure::Refused(_) if problem.code() == Code::OverCapacity => Vec::new(),
         failure => return Err(PageError::of_form(failure, ctx, form)),
     };
     page(
@@ -343,6 +271,6 @@ pub(crate) fn cancel_form(
     }
 }
 
-fn series_id(text: &str) -> Result<SeriesId, Failure> {
+pub(super) fn series_id(text: &str) -> Result<SeriesId, Failure> {
     text.parse().map_err(|_| Failure::NotFound("series"))
 }

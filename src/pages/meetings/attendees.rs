@@ -4,8 +4,13 @@ use axum::extract::Path;
 use maud::{Markup, html};
 use mesto_api::{meetings::wire::attendee::parse_attendees, problem::Problem};
 use mesto_booking::{
-    bookings::booking::BookingStatus,
-    meetings::attendee::{Attendee, Person},
+    Instant,
+    bookings::booking::{Booking, BookingStatus},
+    ids::{DeskId, SeriesId},
+    meetings::{
+        attendee::{Attendee, Person, Response},
+        invitation::Meeting,
+    },
     query::MAX_ATTENDED,
 };
 use mesto_service::{Failure, bookings::history::Listing};
@@ -69,6 +74,7 @@ pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
             arrived_at: Some(_),
             ..
         } => Some("today-arrived"),
+        _ if it.accepted.0.is_some() => Some("attendee-accepted"),
         _ if it.person.email.is_some() && (!it.emailed || it.missed_change) => {
             Some("attendee-not-emailed")
         }
@@ -88,32 +94,99 @@ pub(crate) async fn invitations(ctx: &PageContext) -> Result<Markup, Failure> {
         .indexed
         .value;
     all.sort_by_key(|it| it.shown.details.booking.interval);
+    let dates = |series| {
+        all.iter()
+            .filter(|it| it.shown.details.booking.recurring_event() == Some(series))
+            .count()
+    };
+    let mut seen = std::collections::BTreeSet::new();
+    // The next date stands for its series.
+    let next = all.iter().filter(|it| {
+        it.shown
+            .details
+            .booking
+            .recurring_event()
+            .is_none_or(|id| seen.insert(id))
+    });
     Ok(html! { @if !all.is_empty() { section #invitations {
         h2 { (locale.t("invitations")) }
-        ul.meetings { @for invitation in &all {
+        ul.meetings { @for invitation in next {
             @let (details, booking) = (&invitation.shown.details, &invitation.shown.details.booking);
             @let when = ctx.interval(booking.interval, &details.time_zone);
+            @let series = booking.recurring_event().map(|id| (id, dates(id))).filter(|(_, count)| *count > 1);
             li {
                 div.user-text {
                     strong { (when) } " · " (details.desk_label) @if booking.is_pending() { " " span.tag.partly { (locale.t("status-pending")) } }
                     (crate::bookings::unavailable_tag(ctx, booking))
                     div.fine { (Vec::from_iter(details.title.iter().map(ToString::to_string).chain(invitation.organiser.clone())).join(" · ")) }
+                    @if let Some((_, count)) = series { div.fine { (locale.t_with("invitation-dates", &[("count", count.into())])) } }
+                    @if invitation.has_accepted { div.fine { (locale.t("invitation-accepted")) } }
                     a.fine href={ "/bookings/" (booking.id) "/calendar.ics" } download { (locale.t("add-to-calendar")) }
                 }
-                form method="post" action={ "/bookings/" (booking.id) "/decline" } data-send {
-                    (ctx.hidden_fields())
-                    button.quiet aria-label={ (locale.t("decline")) ": " (when) } { (locale.t("decline")) }
+                div.actions {
+                    @let button = |action: &str, id: &str, series: Option<SeriesId>| html! {
+                        form method="post" action={ "/bookings/" (booking.id) "/" (action) } data-send {
+                            (ctx.hidden_fields())
+                            @if let Some(series) = series { input type="hidden" name="series" value=(series); }
+                            button.quiet aria-label={ (locale.t(id)) ": " (when) } { (locale.t(id)) }
+                        }
+                    };
+                    @if !invitation.has_accepted && ctx.service().has_invitations() {
+                        (button("accept", if series.is_some() { "accept-all" } else { "accept" }, series.map(|(id, _)| id)))
+                    }
+                    (button("decline", "decline", None))
+                    @if let Some((id, _)) = series { (button("decline", "decline-all", Some(id))) }
                 }
             }
         } }
     } } })
 }
 
+pub(crate) async fn accept(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    respond(&ctx, &id, &form, Response::Accepted).await
+}
+
 pub(crate) async fn decline(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
-    let (caller, id, keyed) = (ctx.member()?.caller, booking_id(&id)?, form.write());
-    let declined = write(|| ctx.service().decline_attendance(&caller, &keyed, id))
-        .await
-        .0;
-    declined.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
-    Ok(Notice::new(ctx.locale.t("invitation-declined")).back(&ctx, "/bookings", ""))
+    respond(&ctx, &id, &form, Response::Declined).await
+}
+
+/// For one booking, or for the series that the form names.
+async fn respond(ctx: &PageContext, id: &str, form: &Form, response: Response) -> PageResult {
+    let (caller, id, keyed) = (ctx.member()?.caller, booking_id(id)?, form.write());
+    let meeting = form
+        .text("series")
+        .parse()
+        .map_or(Meeting::Booking(id), Meeting::Series);
+    let result = if (meeting, response) == (Meeting::Booking(id), Response::Declined) {
+        write(|| ctx.service().decline_attendance(&caller, &keyed, id))
+            .await
+            .0
+    } else {
+        write(|| ctx.service().respond(&caller, &keyed, meeting, response))
+            .await
+            .0
+    };
+    result.map_err(|failure| PageError::of_form(failure, ctx, form))?;
+    Ok(
+        Notice::new(ctx.locale.t(&format!("invitation-{}", response.name()))).back(
+            ctx,
+            "/bookings",
+            "",
+        ),
+    )
+}
+
+/// Whether the visitor is invited to a meeting in this room that runs, or is open for check-in.
+pub(crate) async fn is_expected_at(ctx: &PageContext, desk: DeskId) -> Result<bool, Failure> {
+    let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
+    let listing = Listing::newest(Some(BookingStatus::Active), MAX_ATTENDED);
+    let (all, _) = read(|consistency| ctx.service().invitations(caller, consistency, listing))
+        .await?
+        .indexed
+        .value;
+    let now = Instant::from_ms(ctx.service().now_ms());
+    let is_due = |it: &Booking| {
+        it.desk == desk && (it.is_running(now) || it.check_in.is_some_and(|it| it.contains(now)))
+    };
+    Ok(all.iter().any(|it| is_due(&it.shown.details.booking)))
 }

@@ -2,14 +2,18 @@
 
 use axum::{extract::Path, http::header, response::IntoResponse};
 use maud::{Markup, html};
-use mesto_api::{bookings::wire::info::parse_info, problem::Problem};
+use mesto_api::{
+    bookings::wire::info::{parse_description, parse_info},
+    problem::Problem,
+};
 use mesto_booking::{
-    bookings::info::NewInfo,
+    bookings::{booking::Booking, info::NewInfo},
     format::Added,
     ids::{BookingId, DeskId},
-    meetings::question::Question,
+    meetings::question::{Answer, Question},
     query::BookingDetails,
     spaces::layout::DeskKind,
+    text::Description,
 };
 use mesto_service::{
     Failure,
@@ -27,6 +31,7 @@ use crate::{
         form::Form,
         input::alert,
         layout::{NavItem, Page},
+        links,
     },
     spaces::booking_id,
 };
@@ -36,7 +41,7 @@ use crate::{
 pub(crate) struct Asked {
     pub(crate) questions: Vec<Question>,
     pub(crate) needs_approval: bool,
-    is_room: bool,
+    pub(crate) is_room: bool,
     is_staff: bool,
 }
 
@@ -63,11 +68,12 @@ impl Asked {
         questions::given(form, &self.questions)
     }
 
-    /// The title and the attendees in the form of a new booking.
+    /// The title, the description and the attendees in the form of a new booking.
     pub(crate) fn info(form: &Form) -> Result<NewInfo, Failure> {
         let attendees = Added(Some(attendees::of_form(form)?).filter(|it| !it.is_empty()));
         Ok(NewInfo {
             attendees,
+            description: Added(parse_description(form.optional("description").as_deref())?),
             ..parse_info(form.optional("title").as_deref(), None)?
         })
     }
@@ -92,7 +98,8 @@ impl Asked {
     ) -> Markup {
         html! {
             (self.question_inputs(ctx, sent, problem))
-            @if self.is_room { (attendees::input(ctx, &sent.map(|form| form.text("attendees")).unwrap_or_default(), problem)) }
+            @if self.is_room { (attendees::input(ctx, &sent.map(|form| form.text("attendees")).unwrap_or_default(), problem))
+                (description_input(ctx, &sent.map(|form| form.text("description")).unwrap_or_default(), problem)) }
         }
     }
 
@@ -108,7 +115,8 @@ impl Asked {
         });
         let inputs = html! {
             (questions::inputs(ctx, &self.questions, !self.is_staff, &as_given(&self.questions, &details.answers), None))
-            @if self.is_room { (attendees::input(ctx, &attendees::text(&details.attendees), None)) }
+            @if self.is_room { (attendees::input(ctx, &attendees::text(&details.attendees), None))
+                (description_input(ctx, details.description.as_ref().map_or("", Description::as_str), None)) }
         };
         html! { @if self.is_room || !self.questions.is_empty() {
             details open[is_missing] {
@@ -130,10 +138,87 @@ fn form(ctx: &PageContext, id: BookingId, version: Option<u32>, inputs: &Markup)
     }
 }
 
-/// A booking's answers and attendees, as rows of a description list.
+pub(crate) fn description_input(
+    ctx: &PageContext,
+    typed: &str,
+    problem: Option<&Problem>,
+) -> Markup {
+    let wrong = problem
+        .iter()
+        .flat_map(|it| it.errors())
+        .find(|it| it.pointer == "/description");
+    html! { @if ctx.service().has_invitations() { div {
+        label.field { span { (ctx.locale.t("description-optional")) }
+            textarea name="description" rows="3" aria-invalid=[wrong.map(|_| "true")] { (typed) }
+        }
+        @if let Some(error) = wrong { p.wrong { (crate::shared::errors::field(&ctx.locale, error)) } }
+    } } }
+}
+
+/// A booking's description, as a row of a description list.
+pub(crate) fn description(ctx: &PageContext, details: &BookingDetails) -> Markup {
+    html! { @if let Some(text) = &details.description { dt { (ctx.locale.t("description")) } dd.who.lines.user-text { (text) } } }
+}
+
+/// The approved place and answers of a booking that differs from them.
+pub(crate) fn approved(ctx: &PageContext, details: &BookingDetails) -> Markup {
+    let (locale, place) = (
+        &ctx.locale,
+        details
+            .approved_label
+            .as_ref()
+            .zip(details.booking.approved_as.0.as_ref()),
+    );
+    let answers = details
+        .approved_answers
+        .iter()
+        .flatten()
+        .filter(|it| !details.answers.contains(it));
+    let is_new = |new: &&Answer| {
+        details
+            .approved_answers
+            .as_ref()
+            .is_some_and(|old| old.iter().all(|it| it.key != new.key))
+    };
+    let answers = answers.map(|it| format!("{}: {}", it.label, questions::value(locale, it)));
+    let answers = Vec::from_iter(
+        answers.chain(
+            details
+                .answers
+                .iter()
+                .filter(is_new)
+                .map(|it| format!("{}: –", it.label)),
+        ),
+    );
+    html! { @if place.is_some() || !answers.is_empty() {
+        dt { (locale.t("approved-as")) }
+        dd.who.user-text {
+            @if let Some((label, it)) = place { div { (label) ", " (ctx.interval(it.interval, &details.time_zone)) } }
+            @for answer in &answers { div { (answer) } }
+        }
+    } }
+}
+
+/// The button that takes a waiting change back.
+pub(crate) fn take_back(ctx: &PageContext, booking: &Booking) -> Markup {
+    html! { @if let Some(it) = &booking.approved_as.0 {
+        form method="post" action={ "/bookings/" (booking.id) "/move" } data-send {
+            (ctx.hidden_fields())
+            input type="hidden" name="version" value=(booking.version);
+            input type="hidden" name="desk" value=(it.desk);
+            input type="hidden" name="starts_at" value=(links::instant(it.interval.starts()));
+            input type="hidden" name="ends_at" value=(links::instant(it.interval.ends()));
+            button.small { (ctx.locale.t("change-take-back")) }
+        }
+    } }
+}
+
+/// A booking's description, answers and attendees, as rows of a description list.
 pub(crate) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
     html! {
+        (description(ctx, details))
         @for answer in &details.answers { dt.user-text { (answer.label) } dd.who.user-text { (questions::value(&ctx.locale, answer)) } }
+        (approved(ctx, details))
         @if !details.attendees.is_empty() { dt { (ctx.locale.t("attendees")) } dd.who.user-text { (attendees::list(ctx, &details.attendees)) } }
     }
 }
@@ -153,7 +238,10 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, sent: Form)
     let asked = Asked::at(&ctx, details.booking.desk).await;
     let version = sent.text("version").parse().ok();
     let changed = async {
+        let description = parse_description(sent.optional("description").as_deref())?;
         let edit = DetailsEdit {
+            description: Some(description)
+                .filter(|it| *it != details.description && !sent.all("description").is_empty()),
             title: None,
             answers: Some(asked.answers(&sent)).filter(|_| {
                 !asked.is_room
@@ -185,7 +273,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, sent: Form)
 pub(crate) fn is_about_details(failure: &Failure) -> bool {
     match failure {
         Failure::Fields(errors) => errors.iter().any(|it| {
-            ["/answers", "/attendees", "/title"]
+            ["/answers", "/attendees", "/title", "/description"]
                 .iter()
                 .any(|own| it.pointer.starts_with(own))
         }),

@@ -17,7 +17,7 @@ struct Found<'a> {
 
 /// The people in a text: addresses, names or both, one a line or between semicolons. Several addresses can also be separated by
 /// commas or spaces. A comma can be part of a name, as in `Lee, Ann <ann@example.com>`.
-pub(super) fn requests(typed: &str) -> Vec<AttendeeRequest> {
+pub(crate) fn requests(typed: &str) -> Vec<AttendeeRequest> {
     let mut people = Vec::new();
     for line in typed.split(['\n', '\r']) {
         match row(line) {

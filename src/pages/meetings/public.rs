@@ -8,7 +8,7 @@ use mesto_booking::{
 };
 use mesto_service::{
     Failure,
-    meetings::public_requests::{PublicRoom, PublicRooms, RequestState},
+    meetings::public_requests::{NewRequest, PublicRoom, PublicRooms, RequestState},
 };
 
 use super::{details, questions};
@@ -193,14 +193,12 @@ pub(crate) async fn create(
         answers: questions::given(&form, &room.questions),
     };
     let requested = async {
+        let wanted = NewRequest {
+            language: Some(ctx.locale.language.into()),
+            ..request.parse()?
+        };
         service
-            .request_room(
-                &ctx.context,
-                client,
-                form.channel(),
-                &space,
-                &request.parse()?,
-            )
+            .request_room(&ctx.context, client, form.channel(), &space, &wanted)
             .await
     };
     match requested.await {
@@ -238,7 +236,7 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
             form method="post" action=(action) data-send {
                 (ctx.hidden_fields())
                 input type="hidden" name="token" value=(token);
-                button.main[id == "request-confirm"] { (locale.t(id)) }
+                button.main[id != "request-withdraw"] { (locale.t(id)) }
             }
         }
     };
@@ -258,6 +256,10 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
         ),
         RequestState::Confirmed(shown) => {
             let (all, booking) = (&shown.details, &shown.details.booking);
+            let now = mesto_booking::Instant::from_ms(ctx.service().now_ms());
+            let may_check_in = booking.is_active()
+                && !booking.is_pending()
+                && booking.check_in.is_some_and(|it| it.contains(now));
             let is_upcoming = shown.status == BookingStatus::Active
                 && booking.interval.starts().as_ms() > ctx.service().now_ms();
             (
@@ -267,6 +269,8 @@ pub(crate) async fn state(ctx: PageContext, RawQuery(query): RawQuery) -> PageRe
                     dl.facts { (when(booking.interval, &all.time_zone)) (details::facts(&ctx, all)) }
                     @if booking.is_pending() { p { (locale.t("pending-why")) } }
                     @if let Some(notice) = &all.notice { p.alert.user-text { (notice) } }
+                    @if booking.checked_in_at.is_some() { p.banner.done role="status" { (locale.t("attendance-arrived")) } }
+                    @else if may_check_in { (button("/requests/check-in", "check-in")) }
                     @if is_upcoming { (button("/requests/withdraw", "request-withdraw")) }
                 },
             )
@@ -308,6 +312,17 @@ pub(crate) async fn withdraw(ctx: PageContext, form: Form) -> PageResult {
         &ctx,
         &form,
         write(|| ctx.service().withdraw_request(&ctx.context, &token))
+            .await
+            .0,
+    )
+}
+
+pub(crate) async fn check_in(ctx: PageContext, form: Form) -> PageResult {
+    let token = form.text("token");
+    back_to_state(
+        &ctx,
+        &form,
+        write(|| ctx.service().check_in_request(&ctx.context, &token))
             .await
             .0,
     )

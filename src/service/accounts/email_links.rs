@@ -315,11 +315,22 @@ impl Service {
         to: &Email,
         user: Option<UserId>,
         purpose: EmailKind,
-        (message_id, token): (String, String),
+        id_and_token: (String, String),
     ) {
+        self.queue(self.token_email(to, user, purpose, id_and_token));
+    }
+
+    pub(crate) fn token_email(
+        &self,
+        to: &Email,
+        user: Option<UserId>,
+        purpose: EmailKind,
+        (message_id, token): (String, String),
+    ) -> TokenEmail {
         let language = self.read_local(|view| language_of(view, user));
-        let email = TokenEmail {
+        TokenEmail {
             to: to.clone(),
+            about: None,
             name: None,
             language: language.map_or(Language::English, |read| read.value),
             message_id,
@@ -327,7 +338,10 @@ impl Service {
             purpose,
             token: Secret::new(token),
             brand: self.brand(),
-        };
+        }
+    }
+
+    pub(crate) fn queue(&self, email: TokenEmail) {
         if !self.mail_queue.is_off() && self.mail_queue.push(email).is_err() {
             // An error would reveal that the account exists, so the user has to ask again.
             tracing::warn!("dropped an email: the mail queue is full");

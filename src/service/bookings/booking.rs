@@ -98,6 +98,7 @@ pub struct DetailsEdit {
     pub answers: Option<GivenAnswers>,
     /// All attendees from now on.
     pub attendees: Option<Vec<Person>>,
+    pub description: Option<Option<mesto_booking::text::Description>>,
 }
 
 /// A requested booking, as far as a refusal's alternatives depend on it.
@@ -481,7 +482,7 @@ impl Change<'_> {
     fn command(&self, view: &ReadView<'_>, to: Option<MoveTo>) -> Result<Option<Command>, Failure> {
         let Self { wanted, edit, .. } = self;
         let (booking, expected_version) = (wanted.booking, wanted.expected_version);
-        if edit.answers.is_none() && edit.attendees.is_none() {
+        if edit.answers.is_none() && edit.attendees.is_none() && edit.description.is_none() {
             return Ok(edit.title.clone().map(|title| Command::SetTitle {
                 since: Since,
                 booking,
@@ -511,6 +512,7 @@ impl Change<'_> {
             title: edit.title.clone(),
             answers,
             attendees: edit.attendees.clone(),
+            description: Added(edit.description.clone()),
         };
         let command = MeetingCommand::ChangeDetails {
             booking,

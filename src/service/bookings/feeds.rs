@@ -33,7 +33,7 @@ const LABEL: &str = "calendar feed";
 
 /// The token of a calendar feed, as its holder presents it. `Debug` redacts it.
 #[derive(Clone, PartialEq, Eq)]
-pub struct FeedToken([u8; 32]);
+pub struct FeedToken(pub(super) [u8; 32]);
 
 /// An open feed, as the one who opened it gets it.
 #[derive(Debug, Clone)]
@@ -57,7 +57,7 @@ impl FeedToken {
         BASE64_URL_SAFE_NO_PAD.encode(self.0)
     }
 
-    fn hash(&self) -> TokenHash {
+    pub(super) fn hash(&self) -> TokenHash {
         TokenHash::new(Sha256::digest(self.0).into())
     }
 }
@@ -128,7 +128,24 @@ impl Service {
         let indexed = self.read_own(caller, consistency, |view| {
             let own = super::booking::own(view, booking);
             let known = own.or_else(|failure| attended(view, booking).ok_or(failure))?;
-            let events = vec![event_for(view, &known, caller.actor())];
+            let event = event_for(view, &known, caller.actor());
+            // The emails have the whole series, and a file with one date would add that date again.
+            let events = match known
+                .recurring_event()
+                .and_then(|id| query::series(view.store, id))
+            {
+                Some((series, dates)) => {
+                    let is_known = |it: &&Booking| {
+                        super::booking::own(view, it.id).is_ok() || attended(view, it.id).is_some()
+                    };
+                    let dates = dates.iter().filter(|it| it.is_active()).filter(is_known);
+                    let dates = dates
+                        .map(|it| event_for(view, it, caller.actor()))
+                        .collect();
+                    super::series_event::recurring_event(view, &series, dates, event)
+                }
+                None => vec![event],
+            };
             Ok(Calendar {
                 name: "Mesto".to_owned(),
                 method: Some(Method::Publish),
@@ -161,12 +178,12 @@ impl Service {
 
 /// The UID of an event. It survives a restore into a new cluster, and differs from any other cluster's, which would have to
 /// make the same id in the same millisecond.
-fn uid(id: impl Display, created_at: Instant) -> String {
+pub(super) fn uid(id: impl Display, created_at: Instant) -> String {
     format!("{id}.{}@mesto", created_at.as_ms())
 }
 
 /// Returns the interval that a feed covers.
-fn window(now: Instant) -> Interval {
+pub(super) fn window(now: Instant) -> Interval {
     let from = now.minus_ms(FEED_DAYS_BACK * DAY_MS);
     Interval::new(from, now.plus_ms(FEED_DAYS_AHEAD * DAY_MS))
         .expect("a feed looks ahead by some days")
@@ -195,12 +212,17 @@ fn feed_of(view: &ReadView<'_>, user: &User) -> Calendar {
 
 /// A booking as an event of an account's calendar.
 fn event_for(view: &ReadView<'_>, booking: &Booking, actor: Actor) -> Event {
-    let BookingDetails { title, guest, .. } = view.details(booking, actor);
+    let BookingDetails {
+        title,
+        guest,
+        description,
+        ..
+    } = view.details(booking, actor);
     let texts = [
         title.map(String::from),
         guest.map(|it| it.person.name.into()),
     ];
-    event_of(view, booking, texts.into_iter().flatten())
+    event_of(view, booking, texts.into_iter().flatten()).described(description.map(String::from))
 }
 
 /// A meeting, if the caller is invited to it.
@@ -217,6 +239,7 @@ pub(crate) fn event_of(
 ) -> Event {
     let label = query::desk(view.store, booking.desk).map(|desk| desk.label.to_string());
     let space = query::space(view.store, booking.space);
+    let address = space.as_ref().and_then(|it| it.details.address.0.clone());
     let space = space.map(|space| space.details.name.to_string());
     let hall = query::hall(view.store, booking.hall).map(|hall| hall.name.to_string());
     let (label, space) = (label.unwrap_or_default(), space.unwrap_or_default());
@@ -227,6 +250,8 @@ pub(crate) fn event_of(
     } else {
         Status::Cancelled
     };
+    let room = (booking.kind() == DeskKind::Room).then(|| label.clone());
+    let place = [room, Some(space.clone()), hall, address.map(String::from)];
     Event {
         uid: uid(booking.id, booking.created_at),
         sequence: booking.version,
@@ -234,16 +259,28 @@ pub(crate) fn event_of(
         created_at: booking.created_at,
         interval: booking.interval,
         summary: Vec::from_iter(texts.into_iter().chain([format!("{label}, {space}")])).join(" · "),
-        location: hall.map_or_else(|| space.clone(), |hall| format!("{space}, {hall}")),
-        description: booking.id.to_string(),
+        location: Vec::from_iter(place.into_iter().flatten()).join(", "),
+        description: booking
+            .recurring_event()
+            .map_or_else(|| booking.id.to_string(), |it| it.to_string()),
         status,
         is_busy: booking.kind() == DeskKind::Room,
         parties: None,
+        recurring: None,
+    }
+}
+
+impl Event {
+    /// With these paragraphs before its description.
+    pub(crate) fn described(mut self, paragraphs: impl IntoIterator<Item = String>) -> Self {
+        self.description =
+            Vec::from_iter(paragraphs.into_iter().chain([self.description])).join("\n\n");
+        self
     }
 }
 
 /// Leaves no more events than a feed may have: of those in order, the next ones, and the latest that are over where there is room.
-fn keep_what_is_near(events: &mut Vec<Event>, now: Instant) {
+pub(super) fn keep_what_is_near(events: &mut Vec<Event>, now: Instant) {
     let over = events.partition_point(|event| event.interval.ends() <= now);
     let first = over.min(events.len().saturating_sub(FEED_ITEMS_MAX));
     events.drain(..first);
@@ -255,7 +292,10 @@ fn feed_of_desk(view: &ReadView<'_>, admin: &Admin, desk: &Desk) -> Calendar {
     let taken = query::desk_occupied(view.store, desk, window);
     let mut events: Vec<Event> = taken
         .iter()
-        .filter_map(|taken| query::booking(view.store, taken.booking))
+        .filter_map(|taken| {
+            query::booking(view.store, taken.booking)
+                .filter(|it| (it.desk, it.interval) == (desk.id, taken.interval))
+        })
         .map(|booking| Event {
             summary: summary_for_staff(view, view.details(&booking, admin.actor())),
             ..event_of(view, &booking, None)
@@ -280,6 +320,7 @@ fn feed_of_desk(view: &ReadView<'_>, admin: &Admin, desk: &Desk) -> Calendar {
         status: Status::Confirmed,
         is_busy: desk.kind() == DeskKind::Room,
         parties: None,
+        recurring: None,
     }));
     events.sort_by(|a, b| (a.interval, &a.uid).cmp(&(b.interval, &b.uid)));
     keep_what_is_near(&mut events, view.now);
@@ -294,6 +335,8 @@ fn feed_of_desk(view: &ReadView<'_>, admin: &Admin, desk: &Desk) -> Calendar {
 fn summary_for_staff(view: &ReadView<'_>, info: BookingDetails) -> String {
     let booking = &info.booking;
     let who = match (info.guest, user_of(view, booking)) {
+        (Some(guest), _) if booking.is_anonymous() => guest.person.name.to_string(),
+        (None, _) if booking.is_anonymous() => "Booked".to_owned(),
         (Some(guest), host) => format!("{}, guest of {host}", guest.person.name),
         (None, host) if booking.is_guest() => format!("Guest of {host}"),
         (None, user) => user,
@@ -333,6 +376,7 @@ mod tests {
             status: Status::Confirmed,
             is_busy: false,
             parties: None,
+            recurring: None,
         };
         // How many there are, how many of them are over, and the first that is left.
         for (all, over, first) in [

@@ -1,6 +1,6 @@
 //! iCalendar (RFC 5545) output: the part that bookings need.
 //!
-//! Events have times in UTC and no recurrences. The RFC has three requirements: lines end with CR LF, they are folded before they have
+//! Events have times in UTC. A recurring one has local times, and brings its time zone. The RFC has three requirements: lines end with CR LF, they are folded before they have
 //! more than 75 octets and never within a character, and commas, semicolons, backslashes and line breaks in a text are escaped. Two
 //! third-party parsers check the output: `scripts/messages-from-outside`.
 //!
@@ -9,12 +9,17 @@
 
 use std::fmt::Write as _;
 
-use mesto_booking::{Instant, Interval};
+use jiff::{
+    civil::DateTime,
+    tz::{Offset, TimeZone},
+};
+use mesto_booking::{Instant, Interval, instant::DAY_MS};
 
 use crate::json::timestamp;
 
 /// The longest line, in octets, its end not counted.
 const LINE_OCTETS: usize = 75;
+const YEAR_MS: u64 = 366 * DAY_MS;
 
 /// A calendar of events.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -45,6 +50,25 @@ pub struct Event {
     pub is_busy: bool,
     /// The sender and recipient, if the event is sent by email.
     pub parties: Option<Parties>,
+    /// Set for the parts of a recurring event, which share one `uid`.
+    pub recurring: Option<Recurring>,
+}
+
+/// A part of a recurring event. Its times are those on the wall in its zone.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Recurring {
+    Rule {
+        zone: TimeZone,
+        first: DateTime,
+        /// An RRULE without its end.
+        rule: String,
+        /// The last start that the rule gives.
+        until: Instant,
+        skipped: Vec<DateTime>,
+        added: Vec<DateTime>,
+    },
+    /// It takes the place of the occurrence that starts at this time.
+    Exception(TimeZone, DateTime),
 }
 
 /// The email addresses of an event's sender and recipient.
@@ -52,6 +76,9 @@ pub struct Event {
 pub struct Parties {
     pub organizer: String,
     pub attendee: String,
+    /// The name of the meeting's host. Mesto reads no mail, so the organizer's address stays its own, and replies come by a link.
+    pub host: Option<String>,
+    pub has_accepted: bool,
 }
 
 /// The action for a program that receives a calendar by email (RFC 5546).
@@ -105,6 +132,12 @@ impl Calendar {
         if self.events.is_empty() {
             text.utc_time_zone();
         }
+        if let Some(Recurring::Rule { zone, .. }) =
+            self.events.first().and_then(|it| it.recurring.as_ref())
+        {
+            let first = self.events.iter().map(|it| it.interval.starts()).min();
+            text.time_zone(zone, first.unwrap_or(Instant::EPOCH));
+        }
         for event in &self.events {
             text.event(event);
         }
@@ -124,8 +157,7 @@ impl Text {
         self.line("DTSTAMP", &utc(event.changed_at));
         self.line("CREATED", &utc(event.created_at));
         self.line("LAST-MODIFIED", &utc(event.changed_at));
-        self.line("DTSTART", &utc(event.interval.starts()));
-        self.line("DTEND", &utc(event.interval.ends()));
+        self.times(event);
         self.escaped_line("SUMMARY", &event.summary);
         self.escaped_line("LOCATION", &event.location);
         self.escaped_line("DESCRIPTION", &event.description);
@@ -147,11 +179,97 @@ impl Text {
         if let Some(parties) = &event.parties {
             // Outlook gives an invitation this status in the attendee's calendar.
             self.line("X-MICROSOFT-CDO-INTENDEDSTATUS", in_outlook);
-            self.line("ORGANIZER", &mailto(&parties.organizer));
-            let attendee = "ATTENDEE;PARTSTAT=ACCEPTED;RSVP=FALSE";
-            self.line(attendee, &mailto(&parties.attendee));
+            // A parameter's value cannot hold a quotation mark.
+            let name = parties
+                .host
+                .as_ref()
+                .map(|it| it.replace(|c: char| c == '"' || c == '^' || c.is_control(), "'"));
+            let name = name.map(|it| format!(";CN=\"{it}\"")).unwrap_or_default();
+            self.line(&format!("ORGANIZER{name}"), &mailto(&parties.organizer));
+            let reply = if parties.has_accepted {
+                "ACCEPTED"
+            } else {
+                "NEEDS-ACTION"
+            };
+            self.line(
+                &format!("ATTENDEE;PARTSTAT={reply};RSVP=FALSE"),
+                &mailto(&parties.attendee),
+            );
         }
         self.line("END", "VEVENT");
+    }
+
+    fn times(&mut self, event: &Event) {
+        if let Some(Recurring::Rule {
+            zone,
+            first,
+            rule,
+            until,
+            skipped,
+            added,
+        }) = &event.recurring
+        {
+            self.local("DTSTART", zone, *first);
+            self.local(
+                "DTEND",
+                zone,
+                zone.to_datetime(timestamp(event.interval.ends())),
+            );
+            self.line("RRULE", &format!("{rule};UNTIL={}", utc(*until)));
+            skipped
+                .iter()
+                .for_each(|at| self.local("EXDATE", zone, *at));
+            added.iter().for_each(|at| self.local("RDATE", zone, *at));
+            return;
+        }
+        if let Some(Recurring::Exception(zone, at)) = &event.recurring {
+            self.local("RECURRENCE-ID", zone, *at);
+        }
+        self.line("DTSTART", &utc(event.interval.starts()));
+        self.line("DTEND", &utc(event.interval.ends()));
+    }
+
+    fn local(&mut self, name: &str, zone: &TimeZone, at: DateTime) {
+        self.line(
+            &format!("{name};TZID={}", zone.iana_name().unwrap_or("UTC")),
+            &wall_clock(at),
+        );
+    }
+
+    /// The offsets of a zone, for the longest time that a series around `start` can last.
+    fn time_zone(&mut self, zone: &TimeZone, start: Instant) {
+        let [from, until] = [start.minus_ms(YEAR_MS), start.plus_ms(2 * YEAR_MS)].map(timestamp);
+        let changes = zone
+            .following(from)
+            .map(|it| it.timestamp())
+            .take_while(|it| *it < until);
+        let offset = |it: Offset| {
+            let minutes = it.seconds().abs() / 60;
+            format!(
+                "{}{:02}{:02}",
+                if it.is_negative() { '-' } else { '+' },
+                minutes / 60,
+                minutes % 60
+            )
+        };
+        self.line("BEGIN", "VTIMEZONE");
+        self.line("TZID", zone.iana_name().unwrap_or("UTC"));
+        let mut before = zone.to_offset(from);
+        for at in std::iter::once(from).chain(changes) {
+            let info = zone.to_offset_info(at);
+            let kind = if info.dst().is_dst() {
+                "DAYLIGHT"
+            } else {
+                "STANDARD"
+            };
+            self.line("BEGIN", kind);
+            self.line("DTSTART", &wall_clock(before.to_datetime(at)));
+            self.line("TZOFFSETFROM", &offset(before));
+            self.line("TZOFFSETTO", &offset(info.offset()));
+            self.line("END", kind);
+            before = info.offset();
+        }
+        self.line("END", "VTIMEZONE");
     }
 
     /// A calendar must have a component (RFC 5545, section 3.6); this one shows nothing.
@@ -209,6 +327,10 @@ fn mailto(address: &str) -> String {
     uri
 }
 
+fn wall_clock(at: DateTime) -> String {
+    at.strftime("%Y%m%dT%H%M%S").to_string()
+}
+
 /// `20260303T083000Z`: to the second, for iCalendar knows no more.
 fn utc(at: Instant) -> String {
     let stamp = timestamp(at.minus_ms(at.as_ms() % 1_000));
@@ -238,6 +360,7 @@ mod tests {
             status: Status::Cancelled,
             is_busy: false,
             parties: None,
+            recurring: None,
         }
     }
 

@@ -1,7 +1,7 @@
 //! Recurrence rules of a series: the supported subset of RRULE (RFC 5545, section 3.3.10), and the local dates on which a rule
 //! falls. The `rrule` library parses and expands the rules; this module limits what they may say.
 //!
-//! Supported: `FREQ=DAILY` and `FREQ=WEEKLY`, `INTERVAL`, `BYDAY` without numbers, `WKST=MO`, and `COUNT` or `UNTIL` as a date
+//! Supported: `FREQ=DAILY` and `FREQ=WEEKLY`, `INTERVAL`, `BYDAY` without numbers, `WKST`, and `COUNT` or `UNTIL` as a date
 //! or in UTC; and `FREQ=MONTHLY` with one `BYMONTHDAY`, or one `BYDAY` with a number or a `BYSETPOS`. A first date that matches none of the weekdays is skipped, and `COUNT` counts the booked occurrences.
 //!
 //! The library works in UTC here, where every date has a midnight. [`crate::spaces::schedule`] converts those dates to instants
@@ -13,7 +13,7 @@ use chrono::{DateTime, Weekday};
 use mesto_booking::{
     Instant,
     bookings::recurrence::{Frequency, MonthDay, Recurrence, Weekdays},
-    format::Since,
+    format::{Added, Since},
     spaces::calendar::LocalDate,
 };
 use rrule::{NWeekday, RRule, Tz, Unvalidated};
@@ -45,7 +45,7 @@ pub enum RuleError {
     Malformed,
     /// The rule uses a feature that a series does not support.
     #[error(
-        "of RRULE, FREQ=DAILY and WEEKLY with BYDAY without numbers, FREQ=MONTHLY with one BYMONTHDAY or one BYDAY such as 2TU or -1FR, INTERVAL, WKST=MO, and COUNT or UNTIL (a date, or in UTC) are understood"
+        "of RRULE, FREQ=DAILY and WEEKLY with BYDAY without numbers, FREQ=MONTHLY with one BYMONTHDAY or one BYDAY such as 2TU or -1FR, INTERVAL, WKST, and COUNT or UNTIL (a date, or in UTC) are understood"
     )]
     Unsupported,
     /// Neither `COUNT` nor `UNTIL`, or both.
@@ -71,6 +71,24 @@ pub struct Pattern {
     interval: u8,
     weekdays: Option<Weekdays>,
     ends: Ends,
+    week_start: Weekday,
+}
+
+impl From<Recurrence> for Pattern {
+    fn from(rule: Recurrence) -> Self {
+        let is_by_date = matches!(rule.frequency, Frequency::Monthly(_, MonthDay::Date(_)));
+        Pattern {
+            frequency: rule.frequency,
+            interval: rule.interval,
+            weekdays: Some(rule.weekdays).filter(|_| !is_by_date),
+            ends: Ends::On(rule.until),
+            week_start: rule
+                .week_start
+                .0
+                .and_then(|it| it.try_into().ok())
+                .unwrap_or(Weekday::Mon),
+        }
+    }
 }
 
 impl Pattern {
@@ -92,6 +110,7 @@ impl Pattern {
             interval,
             weekdays,
             ends,
+            week_start: Weekday::Mon,
         })
     }
 
@@ -112,6 +131,11 @@ impl Pattern {
             interval: self.interval,
             weekdays: self.weekdays.unwrap_or(own),
             until: last,
+            week_start: Added(
+                Some(self.week_start as u8).filter(|it| {
+                    *it != 0 && self.frequency == Frequency::Weekly && self.interval > 1
+                }),
+            ),
         }
     }
 
@@ -164,6 +188,7 @@ impl Pattern {
         let weekdays = weekdays.filter_map(|day| Weekday::try_from(day).ok());
         let rule = RRule::new(frequency)
             .interval(self.interval.into())
+            .week_start(self.week_start)
             .by_weekday(weekdays.map(NWeekday::Every).collect())
             .until(ends);
         let Ok(midnights) = rule.build(begins) else {
@@ -220,7 +245,11 @@ impl FromStr for Pattern {
             rrule::Frequency::Monthly => monthly(&rule)?,
             _ => (frequency(&rule)?, weekdays(&rule)?),
         };
-        Pattern::new(frequency, interval, weekdays, ends)
+        let week_start = rule.get_week_start();
+        Ok(Pattern {
+            week_start,
+            ..Pattern::new(frequency, interval, weekdays, ends)?
+        })
     }
 }
 
@@ -239,7 +268,6 @@ fn says_more(rule: &RRule<Unvalidated>) -> bool {
         rule.get_by_hour().is_empty(),
         rule.get_by_minute().is_empty(),
         rule.get_by_second().is_empty(),
-        rule.get_week_start() == Weekday::Mon,
     ]
     .contains(&false)
 }
@@ -432,7 +460,6 @@ mod tests {
             ("FREQ=WEEKLY;BYDAY=;COUNT=1", Unsupported),
             ("FREQ=WEEKLY;BYDAY=XX;COUNT=1", Malformed),
             ("FREQ=WEEKLY;BYDAY=M\u{e9};COUNT=1", Malformed),
-            ("FREQ=WEEKLY;WKST=SU;COUNT=1", Unsupported),
             ("FREQ=WEEKLY;BYMONTH=1;COUNT=1", Unsupported),
             ("FREQ=DAILY;BYHOUR=9;COUNT=1", Unsupported),
             ("FREQ=WEEKLY;UNTIL=20260231", Malformed),

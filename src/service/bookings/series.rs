@@ -9,7 +9,12 @@ use std::collections::BTreeSet;
 
 use mesto_booking::{
     Command, Instant, Placement,
-    bookings::group_and_series::{MAX_OCCURRENCES, Series},
+    bookings::{
+        booking::{Booking, BookingStatus},
+        group_and_series::{MAX_OCCURRENCES, Series, SeriesDetails, max_occurrences},
+        info::NewInfo,
+    },
+    format::{self, Added},
     ids::{DeskId, SeriesId, UserId, index_of},
     instant::DAY_MS,
     query::{self, Reader},
@@ -51,6 +56,8 @@ pub struct NewSeries {
     pub end_field: &'static str,
     /// The answers of every booking.
     pub answers: GivenAnswers,
+    /// The title, description and attendees of every booking.
+    pub info: NewInfo,
 }
 
 /// A series as it is shown.
@@ -60,6 +67,20 @@ pub struct ShownSeries {
     pub time_zone: TimeZoneName,
     /// Its bookings, in order of time as it was made.
     pub bookings: Vec<ShownBooking>,
+}
+
+impl ShownSeries {
+    /// The booking that stands for the series: the next one, or else the last.
+    #[must_use]
+    pub fn next(&self) -> Option<&ShownBooking> {
+        let active = self
+            .bookings
+            .iter()
+            .filter(|it| it.status == BookingStatus::Active);
+        active
+            .min_by_key(|it| it.details.booking.interval)
+            .or(self.bookings.last())
+    }
 }
 
 impl Service {
@@ -115,15 +136,25 @@ impl Service {
         indexed.await?.found_or(Failure::NotFound("series"))
     }
 
-    pub(super) async fn show_series(
+    pub(crate) async fn show_series(
         &self,
         caller: &Caller,
         proposed: Proposed,
     ) -> Result<Indexed<ShownSeries>, Failure> {
+        let is_visible = |series: &Series, booking: &Booking| may_see(caller, series.user, booking);
+        self.show_series_to(caller.actor(), proposed, is_visible)
+            .await
+    }
+
+    pub(crate) async fn show_series_to(
+        &self,
+        actor: mesto_booking::Actor,
+        proposed: Proposed,
+        is_visible: impl Fn(&Series, &Booking) -> bool,
+    ) -> Result<Indexed<ShownSeries>, Failure> {
         let Indexed { value, index } =
             outcome!(proposed, Series { series, bookings } => (series, bookings))?;
         let (series, bookings) = value;
-        let actor = caller.actor();
         let mut bookings = self
             .show_all(&bookings, Reader::Proposer { actor, index }, index)
             .await?;
@@ -131,7 +162,7 @@ impl Service {
         let time_zone = first.details.time_zone.clone();
         // A team's manager can make a series, but not read it later.
         let is_new = index_of(series.id.number()) == index;
-        bookings.retain(|shown| is_new || may_see(caller, series.user, &shown.details.booking));
+        bookings.retain(|shown| is_new || is_visible(&series, &shown.details.booking));
         let value = ShownSeries {
             series,
             time_zone,
@@ -160,7 +191,7 @@ fn prepare_series(
     }
     let first = schedule.date_of(wanted.starts_at);
     let first = first.ok_or_else(beyond_the_calendar)?;
-    let times = times(&schedule, first, wanted)?;
+    let times = times(&schedule, first, wanted, max_occurrences(view.format))?;
     let mut occurrences: Vec<Placement> = Vec::with_capacity(times.len());
     for starts_at in times {
         let span = interval(starts_at, schedule.same_end(span, starts_at), "/ends_at")?;
@@ -176,6 +207,14 @@ fn prepare_series(
         is_anothers: false,
         moving: None,
     };
+    // An older format refuses details, and says that it must be upgraded.
+    let has_details = format::has_invitations(view.format) || wanted.info != NewInfo::default();
+    let details = has_details.then(|| SeriesDetails {
+        first,
+        title: wanted.info.title.clone(),
+        description: wanted.info.description.0.clone(),
+        attendees: wanted.info.attendees.0.clone().unwrap_or_default(),
+    });
     Ok(PreparedCommand {
         wanted: occurrences.iter().map(part).collect(),
         command: Command::CreateSeries {
@@ -184,6 +223,7 @@ fn prepare_series(
             rule: wanted.pattern.between(first, last.unwrap_or(first)),
             occurrences,
             answers,
+            details: Added(details),
         },
     })
 }
@@ -193,6 +233,7 @@ fn times(
     schedule: &Schedule<'_>,
     first: LocalDate,
     wanted: &NewSeries,
+    max: usize,
 ) -> Result<Vec<Instant>, Failure> {
     let out_of_range = |detail: String| Failure::field(wanted.end_field, "out_of_range", detail);
     let (count, last) = match wanted.pattern.ends() {
@@ -222,12 +263,10 @@ fn times(
         .filter(|date| !wanted.except.contains(date))
         .filter_map(|date| schedule.same_time_on(date, wanted.starts_at))
         .filter(is_before_the_end);
-    let times: Vec<Instant> = times.take(MAX_OCCURRENCES + 1).collect();
+    let times: Vec<Instant> = times.take(max + 1).collect();
     match times.len() {
         0 => Err(out_of_range("there is no such date until then".to_owned())),
-        1..=MAX_OCCURRENCES => Ok(times),
-        _ => Err(out_of_range(format!(
-            "a series has at most {MAX_OCCURRENCES} bookings"
-        ))),
+        count if count <= max => Ok(times),
+        _ => Err(out_of_range(format!("a series has at most {max} bookings"))),
     }
 }

@@ -1,19 +1,20 @@
 //! Changing a series, and cancelling a range of its dates.
 
 use mesto_booking::{
-    Command, Instant,
+    Command, Instant, Interval, Placement,
     bookings::{
         booking::Booking,
-        group_and_series::{MAX_OCCURRENCES, Series, SeriesChange},
+        group_and_series::{NewDates, Series, SeriesChange},
+        recurrence::Weekdays,
     },
     command::MoveTo,
     format::{Added, Since},
     ids::{DeskId, SeriesId},
-    instant::DAY_MS,
-    meetings::question::Answer,
+    instant::{DAY_MS, HOUR_MS},
+    meetings::{attendee::Person, question::Answer},
     query::{self, BookingDetails},
     spaces::calendar::LocalDate,
-    text::{TimeZoneName, Title},
+    text::{Description, TimeZoneName, Title},
 };
 
 use super::{
@@ -21,6 +22,7 @@ use super::{
     group_and_series::{RequestedPart, may_see},
     placement::{beyond_the_calendar, for_move, interval, place_in, space_at},
     series::ShownSeries,
+    series_dates::Present,
 };
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Write,
@@ -42,14 +44,20 @@ pub enum Bound {
 }
 
 impl Bound {
-    fn first(self, zone: &TimeZoneName) -> Instant {
+    /// Whether a start lies within a range, of which either end may be open.
+    #[must_use]
+    pub fn are_around([from, until]: [Option<Self>; 2], at: Instant, zone: &TimeZoneName) -> bool {
+        from.is_none_or(|it| it.first(zone) <= at) && until.is_none_or(|it| at <= it.last(zone))
+    }
+
+    pub(crate) fn first(self, zone: &TimeZoneName) -> Instant {
         match self {
             Self::On(date) => at_clock(zone, date, 0).unwrap_or(Instant::EPOCH),
             Self::At(at) => at,
         }
     }
 
-    fn last(self, zone: &TimeZoneName) -> Instant {
+    pub(crate) fn last(self, zone: &TimeZoneName) -> Instant {
         match self {
             Self::On(date) => {
                 at_clock(zone, date, 24 * 60).map_or(Instant::MAX, |it| it.minus_ms(1))
@@ -71,7 +79,16 @@ pub struct SeriesEdit {
     pub title: Option<Option<Title>>,
     /// All answers from now on.
     pub answers: Option<GivenAnswers>,
+    pub description: Option<Option<Description>>,
+    /// All attendees from now on.
+    pub attendees: Option<Vec<Person>>,
+    pub weekdays: Option<Weekdays>,
+    /// The last date. Later bookings are cancelled, and missing ones are added.
+    pub until: Option<LocalDate>,
 }
+
+/// The longest booking that an end before its start is taken to mean. A longer one is a mistyped time.
+const OVERNIGHT_MS_MAX: u64 = 12 * HOUR_MS;
 
 impl Service {
     /// Changes every upcoming booking of a series, or none.
@@ -164,34 +181,97 @@ fn prepare(
     id: SeriesId,
     edit: &SeriesEdit,
 ) -> Result<(Command, Vec<RequestedPart>), Failure> {
-    let (series, mut bookings, zone) = own_series(view, id)?;
+    let (series, all, zone) = own_series(view, id)?;
     let from = edit.from.map_or(Instant::EPOCH, |it| it.first(&zone));
-    bookings.retain(|it| SeriesChange::reaches(it, from, view.now));
-    if bookings.is_empty() {
+    let reached = Vec::from_iter(
+        all.iter()
+            .filter(|it| SeriesChange::reaches(it, from, view.now))
+            .cloned(),
+    );
+    let only_extends = *edit
+        == SeriesEdit {
+            from: edit.from,
+            until: edit.until,
+            ..SeriesEdit::default()
+        }
+        && edit.until.is_some();
+    let former = Vec::from_iter(all.iter().filter(|it| it.is_active() && only_extends));
+    let usual = most_usual(&Vec::from_iter(&reached))
+        .or_else(|| most_usual(&former))
+        .ok_or_else(|| {
+            Failure::field(
+                "/from",
+                "out_of_range",
+                "the series has no upcoming booking from then on",
+            )
+        })?;
+    if edit
+        .until
+        .is_some_and(|it| Bound::On(it).last(&zone) < from)
+    {
         return Err(Failure::field(
-            "/from",
+            "/until",
             "out_of_range",
-            "the series has no upcoming booking from then on",
+            "it must not be before `from`",
         ));
     }
-    let (mut moves, mut parts) = (Vec::with_capacity(MAX_OCCURRENCES), Vec::new());
-    for booking in &bookings {
-        let (to, zone) = destination(view, booking, edit)?;
-        moves.push((booking.id, to));
-        parts.push(RequestedPart {
+    let is_reached = |date| {
+        let starts = at_clock(&zone, date, edit.start_minute.unwrap_or(usual.local.minute));
+        starts.is_some_and(|it| it > view.now && it >= from)
+    };
+    let plan = Present {
+        series: &series,
+        all: &all,
+        reached: &reached,
+    }
+    .plan(edit, is_reached)?;
+    let part =
+        |booking: &Booking, (placement, zone): &(Placement, TimeZoneName), moving| RequestedPart {
             desk: edit.desk.unwrap_or(booking.desk),
-            when: Some((to.placement.interval, zone)),
+            when: Some((placement.interval, zone.clone())),
             for_user: Some(series.user),
             is_anothers: false,
-            moving: Some(booking.id),
-        });
+            moving,
+        };
+    let (mut moves, mut parts, mut answers, mut has_changed) =
+        (Vec::new(), Vec::new(), Vec::new(), false);
+    for booking in &reached {
+        let date = plan
+            .as_ref()
+            .and_then(|it| it.moved.get(&booking.id).copied());
+        let to = destination(view, booking, edit, date)?;
+        let placement = for_move(view, booking, edit.desk.unwrap_or(booking.desk), to.0)?;
+        moves.push((
+            booking.id,
+            MoveTo {
+                desk: edit.desk,
+                placement,
+                placed_from: booking.version,
+            },
+        ));
+        parts.push(part(booking, &to, Some(booking.id)));
+        if edit.answers.is_some() || edit.desk.is_some() {
+            let old = view.details(booking, caller.actor());
+            let new = answers_of(view, caller, channel, &old, edit)?;
+            has_changed |= new != old.answers;
+            answers.push(new);
+        }
     }
-    let (mut answers, mut has_changed) = (Vec::new(), false);
-    for booking in &bookings {
-        let old = view.details(booking, caller.actor());
-        let new = answers_of(view, caller, channel, &old, edit)?;
-        has_changed |= new != old.answers;
-        answers.push(new);
+    let mut dates = None;
+    if let Some(plan) = plan {
+        let staying = Vec::from_iter(reached.iter().filter(|it| !plan.dropped.contains(&it.id)));
+        let (template, mut added) = (most_usual(&staying).unwrap_or(usual), Vec::new());
+        for date in plan.added {
+            let to = destination(view, template, edit, Some(date))?;
+            parts.push(part(template, &to, None));
+            added.push(to.0);
+        }
+        dates = Some(NewDates {
+            rule: plan.rule,
+            dropped: plan.dropped,
+            template: template.id,
+            added,
+        });
     }
     let change = SeriesChange {
         answers: Added(has_changed.then_some(answers)),
@@ -199,6 +279,9 @@ fn prepare(
         from,
         moves,
         title: edit.title.clone(),
+        description: Added(edit.description.clone()),
+        attendees: Added(edit.attendees.clone()),
+        dates: Added(dates),
     };
     Ok((
         Command::ChangeSeries {
@@ -207,6 +290,15 @@ fn prepare(
         },
         parts,
     ))
+}
+
+/// The last of the bookings that have the most common desk and time.
+fn most_usual<'a>(bookings: &[&'a Booking]) -> Option<&'a Booking> {
+    let shape = |it: &Booking| (it.desk, it.local.minute, it.interval.length_ms());
+    bookings
+        .iter()
+        .copied()
+        .max_by_key(|one| bookings.iter().filter(|it| shape(it) == shape(one)).count())
 }
 
 /// A booking's answers after the change. A program replaces them. A form adds those that the new desk asks for, because each date
@@ -238,18 +330,25 @@ fn answers_of(
     Ok(answers)
 }
 
+/// The place of a booking after the edit, on its own date or on another.
 fn destination(
     view: &ReadView<'_>,
     booking: &Booking,
     edit: &SeriesEdit,
-) -> Result<(MoveTo, TimeZoneName), Failure> {
-    let (desk, old) = (edit.desk.unwrap_or(booking.desk), booking.interval);
+    date: Option<LocalDate>,
+) -> Result<(Placement, TimeZoneName), Failure> {
+    let (desk, mut old) = (edit.desk.unwrap_or(booking.desk), booking.interval);
     let space = space_at(view, desk)?;
     // A member whose address is unverified must not tell a private space's desk from a missing one.
     if space.is_private() && desk != booking.desk && view.caller.is_some_and(|it| it.is_stranger) {
         return Err(Failure::NotFound("desk"));
     }
     let (schedule, zone) = (Schedule::of(&space)?, &space.details.time_zone);
+    if let Some(date) = date {
+        let starts = schedule.same_time_on(date, old.starts());
+        let moved = starts.and_then(|it| Interval::new(it, schedule.same_end(old, it)).ok());
+        old = moved.ok_or_else(beyond_the_calendar)?;
+    }
     let at = |date, minute| at_clock(zone, date, minute).ok_or_else(beyond_the_calendar);
     let starts_at = match edit.start_minute {
         Some(minute) => at(LocalTime::of(old.starts(), zone).date, minute)?,
@@ -259,7 +358,13 @@ fn destination(
         (_, Some(minute)) => match at(LocalTime::of(old.starts(), zone).date, minute)? {
             // An overnight booking does not keep its second date if it no longer needs it.
             same_day if same_day > starts_at && old.length_ms() < DAY_MS => same_day,
-            _ => at(LocalTime::of_end(old.ends(), zone).date, minute)?,
+            _ => {
+                let last = LocalTime::of_end(old.ends(), zone).date;
+                let (ends_at, next_day) = (at(last, minute)?, at(last, minute + 24 * 60)?);
+                let is_overnight =
+                    ends_at <= starts_at && next_day.ms_since(starts_at) <= OVERNIGHT_MS_MAX;
+                if is_overnight { next_day } else { ends_at }
+            }
         },
         (Some(_), None) => schedule.moved_end(old, starts_at),
         (None, None) => old.ends(),
@@ -269,10 +374,5 @@ fn destination(
         &schedule,
         interval(starts_at, ends_at, "/end_time")?,
     )?;
-    let to = MoveTo {
-        desk: edit.desk,
-        placement: for_move(view, booking, desk, placement)?,
-        placed_from: booking.version,
-    };
-    Ok((to, zone.clone()))
+    Ok((placement, zone.clone()))
 }

@@ -108,6 +108,7 @@ impl Service {
                 guest: cancelled.guest.clone().map(|guest| guest.person),
                 answers: Default::default(),
                 attendees: Default::default(),
+                description: Default::default(),
             };
             let details = NewDetails {
                 info,

@@ -52,6 +52,8 @@ pub struct TokenEmail {
     pub to: text::Email,
     /// The name in the greeting. Only a name that staff have entered goes here: anybody can type a stranger's address.
     pub name: Option<DisplayName>,
+    /// The room and the time of a request.
+    pub about: Option<String>,
     pub language: Language,
     /// The part of the `Message-ID` before the `@`, in visible ASCII.
     pub message_id: String,
@@ -85,7 +87,12 @@ impl TokenEmail {
             EmailKind::RoomRequest => ("room-request", with_token("/requests/confirm")),
             EmailKind::AddressChanged => ("address-changed", "/sign-in".to_owned()),
         };
-        self.render_link(id, public_url, &path, &[])
+        let about = self
+            .about
+            .as_ref()
+            .map(|it| format!("\n\n{it}"))
+            .unwrap_or_default();
+        self.render_link(id, public_url, &path, &[("about", &about)])
     }
 
     /// An invitation where passwords are off: it links to the sign-in page, without the token.
@@ -142,6 +149,8 @@ impl TokenEmail {
             subject,
             text,
             calendar: None,
+            reply_to: None,
+            unsubscribe: None,
             logo: self.brand.logo.clone(),
             at: Instant::from_ms(self.at_ms),
         }

@@ -3,43 +3,51 @@
 
 use mesto_booking::{
     Actor, Instant, Interval,
-    accounts::account::User,
-    bookings::{booking::Booking, review::Unavailable},
-    ids::{WaitId, index_of},
+    bookings::review::Unavailable,
+    ids::WaitId,
     ledger::{EndOfWait, Event, EventKind},
     mail::{Addressee, Notification, Subject, Topic, notification_of_any_age},
     meetings::approval::Approval,
     memberships::balance,
-    query::{self, BookingDetails, Reader},
+    query,
     settings::Language,
-    spaces::layout::{DeskKind, Hall},
+    spaces::{
+        calendar::LocalDate,
+        layout::{DeskKind, Hall},
+    },
     text::TimeZoneName,
 };
 
 use super::{
-    backlog::cause_of,
+    booking_event::{Date, Viewer, is_removal},
+    i18n::Texts,
     plan::{Origin, Recipient, language_of},
-    quoting::{Quoted, UserText, is_proven},
+    quoting::{Quoted, UserText, host_name, name_of},
 };
 use crate::{
     ReadView,
-    bookings::{feeds::event_of, ical},
+    bookings::{ical, recurrence::Pattern},
+    meetings::invitation_link,
 };
+
+/// The most dates of a series that an email lists as different, and as cancelled.
+const LISTED_DATES_MAX: usize = 10;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct BookingEmail {
     /// The `Message-ID` without its angle brackets.
     pub(super) id: String,
     pub(super) to: String,
-    /// The sender's address, which is the organizer of the event.
-    pub(super) from: String,
+    /// The verified address of a meeting's host.
+    pub(super) reply_to: Option<String>,
+    pub(super) has_account: bool,
     pub(super) language: Language,
     /// When the event happened.
     pub(super) at: Instant,
     /// The name in the greeting.
     pub(super) name: Option<Quoted>,
     pub(super) topic: Topic,
-    /// The URL of the booking's page.
+    /// The URL of the booking's page, or of an attendee's invitation.
     pub(super) link: Option<String>,
     pub(super) about: About,
 }
@@ -49,11 +57,20 @@ pub(super) struct BookingEmail {
 pub(super) struct About {
     pub(super) wording: Wording,
     pub(super) approval: Option<Approval>,
-    /// Whether it tells of an edit of the desk or of the opening hours.
-    pub(super) is_about_place: bool,
+    pub(super) cause: Option<Cause>,
     pub(super) place: Place,
     pub(super) rows: Vec<Row>,
-    pub(super) event: Option<ical::Event>,
+    /// The parts of its calendar event.
+    pub(super) events: Vec<ical::Event>,
+}
+
+/// A cause of a change that has its own text.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Cause {
+    /// An edit of the desk or of the opening hours.
+    Place,
+    /// A change that waited was declined or has expired.
+    NotApproved,
 }
 
 /// Selects among the texts of a topic.
@@ -82,6 +99,19 @@ pub(super) struct Place {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Row {
     Title(Quoted),
+    Description(Quoted),
+    Address(String),
+    /// How many attendees the daily limit has kept from being emailed.
+    AttendeesNotEmailed(usize),
+    /// The desk and the time that stay reserved.
+    ApprovedAs(String, Interval),
+    /// How many dates of a series the email is about, from its own on.
+    Affected(usize),
+    /// How many dates of a series are to come, and the last one.
+    Dates(usize, Instant),
+    /// A date of a series with a desk or a time of its own.
+    OtherDate(String, Interval),
+    CancelledDate(Interval),
     Guest(Quoted),
     GuestNotEmailed,
     Pending,
@@ -106,25 +136,65 @@ impl BookingEmail {
     ) -> Option<Self> {
         let notification = notification_of_any_age(view.store, event, view.now)?;
         let to = Recipient::of(view, &notification);
-        let (about, link) = match notification.subject {
+        let mut language = language_of(view, Some(to.user));
+        let (about, link, reply_to) = match notification.subject {
             Subject::Booking(id) => {
                 let booking = query::booking(view.store, id)?;
-                let link = format!("{}/bookings/{id}", origin.public_url.trim_end_matches('/'));
-                let about = about_booking(view, event, &notification, &booking, to.is_verified)?;
+                let attendee = match notification.addressee {
+                    Addressee::Attendee(number) => Some(query::recipient(view.store, id, number)?),
+                    _ => None,
+                };
+                let link = match &attendee {
+                    Some(it) => query::invitation_token(view.store, &booking, it)
+                        .filter(|_| mesto_booking::format::has_invitations(view.format))
+                        .map(|it| invitation_link::link(&origin.public_url, it)),
+                    None => (notification.addressee == Addressee::User).then(|| {
+                        format!("{}/bookings/{id}", origin.public_url.trim_end_matches('/'))
+                    }),
+                };
+                let host = attendee
+                    .as_ref()
+                    .and_then(|_| host_name(view, &booking, to.is_verified));
+                let account = query::user(view.store, booking.user)
+                    .filter(|it| attendee.is_some() && it.email_verified_at.is_some());
+                let reply_to = account.and_then(|it| it.email).map(String::from);
+                let footnotes = footnotes(
+                    Texts::of(language),
+                    host.as_ref(),
+                    reply_to.as_ref(),
+                    attendee.as_ref().and(link.as_ref()),
+                );
+                let viewer = Viewer {
+                    view,
+                    addressee: notification.addressee,
+                    user: notification.user,
+                    is_verified: to.is_verified,
+                    parties: ical::Parties {
+                        organizer: origin.sender.clone(),
+                        attendee: to.address.to_string(),
+                        host,
+                        has_accepted: true,
+                    },
+                    footnotes,
+                };
+                let date = viewer.date(&booking, attendee);
+                language = date.details.language.unwrap_or(language);
                 (
-                    about,
-                    Some(link).filter(|_| notification.addressee == Addressee::User),
+                    about_booking(&viewer, event, &notification, &date)?,
+                    link,
+                    reply_to,
                 )
             }
-            Subject::Wait(wait) => (about_wait(view, event, wait)?, None),
+            Subject::Wait(wait) => (about_wait(view, event, wait)?, None, None),
         };
         // A person who registers another's address must not be able to send them text through the name.
         let account = query::user(view.store, to.user).filter(|_| to.is_verified);
         Some(Self {
             id: format!("{}.{}@{cluster}.mesto", notification.email, to.user),
             to: to.address.to_string(),
-            from: origin.sender.clone(),
-            language: language_of(view, Some(to.user)),
+            reply_to,
+            has_account: to.has_account,
+            language,
             at: event.at,
             name: account.and_then(|it| UserText::new(it.display_name?, true).quote(true)),
             topic: notification.topic,
@@ -134,105 +204,78 @@ impl BookingEmail {
     }
 }
 
+/// The last paragraphs of an attendee's calendar event.
+fn footnotes(
+    texts: &Texts,
+    host: Option<&String>,
+    address: Option<&String>,
+    link: Option<&String>,
+) -> Vec<String> {
+    let address = address
+        .filter(|it| Some(*it) != host)
+        .map(|it| format!(" <{it}>"));
+    let host = host.map(|it| {
+        format!(
+            "{}: {it}{}",
+            texts.get("row-organiser"),
+            address.unwrap_or_default()
+        )
+    });
+    let link = link.map(|it| format!("{}: {it}", texts.get("open-invitation")));
+    host.into_iter().chain(link).collect()
+}
+
 fn about_booking(
-    view: &ReadView<'_>,
+    viewer: &Viewer<'_>,
     event: &Event,
     notification: &Notification,
-    booking: &Booking,
-    to_verified: bool,
+    date: &Date,
 ) -> Option<About> {
-    let Notification {
-        topic,
-        addressee,
-        user,
-        ..
-    } = *notification;
-    let own = Actor::Member(user);
-    let (wording, reader) = match addressee {
-        Addressee::User if booking.is_guest() => (Wording::ToHost, own.into()),
-        Addressee::User if event.actor != own => (Wording::ByAnother, own.into()),
-        Addressee::User => (Wording::Own, own.into()),
-        Addressee::Guest => (Wording::ToGuest, Reader::Guest),
-        Addressee::Attendee(_) if to_verified => (Wording::ToAttendee, own.into()),
-        Addressee::Attendee(_) => (Wording::ToAttendee, Reader::Outsider),
+    let (view, booking, topic) = (viewer.view, &date.details.booking, notification.topic);
+    let wording = match notification.addressee {
+        Addressee::User if booking.is_guest() => Wording::ToHost,
+        Addressee::User if event.actor != Actor::Member(notification.user) => Wording::ByAnother,
+        Addressee::User | Addressee::HostOf(_) => Wording::Own,
+        Addressee::Guest => Wording::ToGuest,
+        Addressee::Attendee(_) => Wording::ToAttendee,
     };
-    let BookingDetails {
-        title,
-        guest,
-        notice,
-        ..
-    } = view.details(booking, reader);
-    let quote =
-        |text: String| UserText::new(text, has_proven_authors(view, booking)).quote(to_verified);
-    let (to_user, is_removal) = (addressee == Addressee::User, is_removal(topic));
-    // A guest's address may be anybody's, so a guest gets no text that the host chose.
-    let guest = guest.filter(|_| to_user);
-    let title = title.and_then(|it| quote(it.into()));
-    let guest_name = guest
-        .as_ref()
-        .and_then(|it| quote(it.person.name.to_string()));
-    let texts = Vec::from_iter(
-        title
-            .iter()
-            .chain(&guest_name)
-            .map(|it| it.as_str().to_owned()),
-    );
-    let mut current = event_of(view, booking, texts);
-    let is_uninformed = guest.is_some_and(|it| it.person.email.is_some() && !it.is_informed());
-    let organiser = match wording {
-        Wording::ToAttendee => Some(booking.user),
-        _ if topic == Topic::Booked => (booking.group.and_then(|id| query::group(view.store, id)))
-            .map(|(group, _)| group.organiser)
-            .filter(|it| *it != booking.user),
-        _ => None,
+    // A change's own records say why it was made, and which dates of a series it reached.
+    let is_of_series = matches!(event.kind, EventKind::SeriesEmailDue { .. });
+    let entry = query::events_of_entry(view.store, event.index)
+        .take_while(|_| is_of_series || topic == Topic::Changed);
+    let entry = Vec::from_iter(entry.map(|it| it.kind));
+    let cause = if entry.contains(&EventKind::Declined {
+        booking: booking.id,
+    }) {
+        Some(Cause::NotApproved).filter(|_| booking.is_active() && !booking.is_pending())
+    } else {
+        let is_own = wording != Wording::ToAttendee && wording != Wording::ToGuest;
+        (is_own
+            && entry.contains(&EventKind::PlaceChanged {
+                booking: booking.id,
+            }))
+        .then_some(Cause::Place)
     };
-    let organiser =
-        organiser.and_then(|it| name_of(query::user(view.store, it)?, to_user, to_verified));
-    let is_awaited = booking.is_active()
-        && booking.checked_in_at.is_none()
-        && booking.hold.is_none()
-        && !booking.is_pending();
-    // The reason belongs to the cancellation that is in force, and to no earlier event.
-    let is_of_reason = topic == Topic::Cancelled
-        && booking.cancelled_at == Some(event.at)
-        && wording != Wording::ToAttendee;
-    let reason = notice.filter(|_| is_of_reason).and_then(|it| {
-        if event.actor == Actor::Member(booking.user) {
-            quote(it.into())
-        } else {
-            Some(Quoted::trusted(it))
-        }
-    });
-    let is_attending = wording != Wording::ToAttendee || !is_removal;
-    let rows = [
-        title.map(Row::Title),
-        guest_name.map(Row::Guest),
-        (is_uninformed && matches!(topic, Topic::Booked | Topic::Changed))
-            .then_some(Row::GuestNotEmailed),
-        (wording == Wording::ToAttendee && booking.is_pending()).then_some(Row::Pending),
-        booking.unavailable.0.map(Row::Unavailable),
-        organiser.map(Row::Organiser),
-        Some(Row::Desk),
-        Some(Row::Hall),
-        Some(Row::Time),
-        (booking.hold.filter(|_| topic == Topic::Held)).map(|it| Row::HeldUntil(it.until)),
-        (booking
-            .check_in
-            .filter(|_| is_awaited && !is_removal && wording != Wording::ToAttendee))
-        .map(|it| Row::CheckInBy(it.ends())),
-        (to_user && !is_removal && balance::has_overage(view.store, booking))
-            .then_some(Row::Overage),
-        reason.map(Row::Reason),
-    ];
-    if !is_attending {
-        current.status = ical::Status::Cancelled;
+    let dates = if booking.recurring_event().is_some() {
+        viewer.dates_beside(date)
+    } else {
+        Vec::new()
+    };
+    let mut rows = rows(viewer, event, (topic, wording, cause), date);
+    if let Some((series, _)) = booking
+        .series
+        .filter(|_| is_of_series)
+        .and_then(|id| query::series(view.store, id))
+    {
+        let rule = Pattern::from(series.rule).dates(series.first.0?);
+        rows.extend(series_rows(view.now, &entry, &dates, &rule));
     }
     let desk = query::desk(view.store, booking.desk)?;
     let hall = query::hall(view.store, desk.hall)?;
     Some(About {
         wording,
         approval: booking.approval.0,
-        is_about_place: matches!(event.kind, EventKind::PlaceChanged { .. }),
+        cause,
         place: place(
             view,
             &hall,
@@ -240,33 +283,135 @@ fn about_booking(
             desk.kind(),
             booking.interval,
         )?,
-        rows: rows.into_iter().flatten().collect(),
-        event: if booking.is_active() || is_removal {
-            Some(current)
-        } else {
-            before_removal(view, event, booking, current)
-        },
+        rows,
+        events: viewer.events(event, topic, date, &dates),
     })
 }
 
-/// Whether a booking's texts are by proven authors. Those are its user, and whoever made it for them.
-pub(super) fn has_proven_authors(view: &ReadView<'_>, booking: &Booking) -> bool {
-    let mut events = query::events_of_entry(view.store, index_of(booking.id.number()));
-    let made = events.find(|it| it.kind.booking() == Some(booking.id));
-    let maker = made.as_ref().and_then(cause_of);
-    let authors = maker.into_iter().chain([booking.user]);
-    authors
-        .filter_map(|it| query::user(view.store, it))
-        .all(|it| is_proven(&it))
+fn rows(
+    viewer: &Viewer<'_>,
+    event: &Event,
+    (topic, wording, cause): (Topic, Wording, Option<Cause>),
+    date: &Date,
+) -> Vec<Row> {
+    let (view, details, booking) = (viewer.view, &date.details, &date.details.booking);
+    let (to_user, to_attendee, is_removal) = (
+        viewer.addressee == Addressee::User,
+        wording == Wording::ToAttendee,
+        is_removal(topic),
+    );
+    let is_news = to_user && matches!(topic, Topic::Booked | Topic::Changed);
+    let is_uninformed = details
+        .guest
+        .as_ref()
+        .is_some_and(|it| it.person.email.is_some() && !it.is_informed());
+    let not_emailed = details
+        .attendees
+        .iter()
+        .filter(|it| it.is_invited() && it.person.email.is_some() && !it.emailed)
+        .count();
+    let group = booking
+        .group
+        .filter(|_| topic == Topic::Booked)
+        .and_then(|id| query::group(view.store, id));
+    let organiser = group
+        .filter(|(it, _)| it.organiser != booking.user)
+        .and_then(|(it, _)| query::user(view.store, it.organiser));
+    let organiser = match &viewer.parties.host {
+        Some(host) => Some(Quoted::trusted(host)),
+        None => organiser
+            .filter(|_| !to_attendee)
+            .and_then(|it| name_of(it, to_user, viewer.is_verified)),
+    };
+    let is_awaited = booking.is_active()
+        && booking.checked_in_at.is_none()
+        && booking.hold.is_none()
+        && !booking.is_pending();
+    // The reason belongs to the cancellation or the decision that is in force, and to no earlier event.
+    let is_of_reason = topic == Topic::Cancelled && booking.cancelled_at == Some(event.at)
+        || cause == Some(Cause::NotApproved);
+    let reason = details
+        .notice
+        .clone()
+        .filter(|_| is_of_reason && !to_attendee)
+        .and_then(|it| {
+            if event.actor == Actor::Member(booking.user) {
+                viewer.quote(booking, it)
+            } else {
+                Some(Quoted::trusted(it))
+            }
+        });
+    let approved = details
+        .approved_label
+        .as_ref()
+        .zip(booking.approved_as.0.as_ref())
+        .filter(|_| to_user);
+    let address = query::space(view.store, booking.space).and_then(|it| it.details.address.0);
+    let rows = [
+        date.title.clone().map(Row::Title),
+        date.guest_name.clone().map(Row::Guest),
+        (is_news && is_uninformed).then_some(Row::GuestNotEmailed),
+        (is_news && not_emailed > 0).then_some(Row::AttendeesNotEmailed(not_emailed)),
+        (to_attendee && booking.is_pending()).then_some(Row::Pending),
+        booking.unavailable.0.map(Row::Unavailable),
+        organiser.map(Row::Organiser),
+        Some(Row::Desk),
+        Some(Row::Hall),
+        address.map(|it| Row::Address(it.into())),
+        Some(Row::Time),
+        approved.map(|(label, it)| Row::ApprovedAs(label.to_string(), it.interval)),
+        (booking.hold.filter(|_| topic == Topic::Held)).map(|it| Row::HeldUntil(it.until)),
+        (booking
+            .check_in
+            .filter(|_| is_awaited && !is_removal && !to_attendee))
+        .map(|it| Row::CheckInBy(it.ends())),
+        (to_user && !is_removal && balance::has_overage(view.store, booking))
+            .then_some(Row::Overage),
+        reason.map(Row::Reason),
+        date.description
+            .clone()
+            .filter(|_| !is_removal)
+            .map(Row::Description),
+    ];
+    rows.into_iter().flatten().collect()
 }
 
-/// An organiser's name, or else their address. An attendee who may be a stranger learns only a verified address.
-fn name_of(organiser: User, is_colleague: bool, to_verified: bool) -> Option<Quoted> {
-    let (is_proven, is_known) = (is_proven(&organiser), is_colleague || to_verified);
-    let address = organiser.email?;
-    let name = organiser.display_name.filter(|_| is_known);
-    let name = name.and_then(|it| UserText::new(it, is_proven).quote(to_verified));
-    name.or((is_known || is_proven).then(|| Quoted::trusted(address)))
+/// The dates that an entry has reached, and all that are unusual now, because this email may have taken the place of earlier ones.
+fn series_rows(now: Instant, entry: &[EventKind], dates: &[Date], rule: &[LocalDate]) -> Vec<Row> {
+    let affected = dates.iter().filter(|it| {
+        entry
+            .iter()
+            .any(|kind| kind.booking() == Some(it.details.booking.id))
+    });
+    let upcoming = || dates.iter().filter(|it| it.event.interval.ends() > now);
+    let on = Vec::from_iter(upcoming().filter(|it| it.is_on()));
+    let shape = |it: &Date| {
+        (
+            it.details.booking.desk,
+            it.details.booking.local.minute,
+            it.event.interval.length_ms(),
+        )
+    };
+    let usual = on
+        .iter()
+        .map(|it| shape(it))
+        .max_by_key(|one| on.iter().filter(|it| shape(it) == *one).count());
+    let is_off_rule = |it: &Date| !rule.contains(&it.details.booking.local.date);
+    let other = on
+        .iter()
+        .filter(|it| Some(shape(it)) != usual || is_off_rule(it));
+    let other =
+        other.map(|it| Row::OtherDate(it.details.desk_label.to_string(), it.event.interval));
+    let last = on.last().map(|it| it.event.interval.starts());
+    let gone = upcoming().filter(|it| !it.is_on() && Some(it.event.interval.starts()) < last);
+    let mut rows = vec![Row::Affected(affected.count())];
+    rows.extend(last.map(|it| Row::Dates(on.len(), it)));
+    rows.extend(other.take(LISTED_DATES_MAX));
+    rows.extend(
+        gone.take(LISTED_DATES_MAX)
+            .map(|it| Row::CancelledDate(it.event.interval)),
+    );
+    rows
 }
 
 fn place(
@@ -284,40 +429,6 @@ fn place(
         space: space.name.to_string(),
         time_zone: space.time_zone,
         interval,
-    })
-}
-
-fn is_removal(topic: Topic) -> bool {
-    matches!(topic, Topic::Cancelled | Topic::NoShow | Topic::HoldExpired)
-}
-
-/// The event of an invitation to a booking that has ended since. It is sent one version back if the cancellation is still to come,
-/// which then finds an event to remove; otherwise it is left out.
-fn before_removal(
-    view: &ReadView<'_>,
-    event: &Event,
-    booking: &Booking,
-    current: ical::Event,
-) -> Option<ical::Event> {
-    let removal = query::events_of_entry(view.store, booking.index)
-        .filter(|it| it.kind.booking() == Some(booking.id))
-        .filter_map(|it| notification_of_any_age(view.store, &it, view.now))
-        .find(|it| is_removal(it.topic) && !matches!(it.addressee, Addressee::Attendee(_)))?;
-    let is_unsent = removal.email.number() >= query::mail_outbox(view.store).cursor
-        || query::failed_email(view.store, removal.email).is_some_and(|it| it.retry_at.is_some());
-    let is_request = booking
-        .approval
-        .0
-        .is_some_and(|it| it != Approval::Approved);
-    is_unsent.then(|| ical::Event {
-        status: if is_request {
-            ical::Status::Tentative
-        } else {
-            ical::Status::Confirmed
-        },
-        sequence: current.sequence - 1,
-        changed_at: event.at,
-        ..current
     })
 }
 
@@ -351,9 +462,9 @@ fn about_wait(view: &ReadView<'_>, event: &Event, wait: WaitId) -> Option<About>
             Wording::Own
         },
         approval: None,
-        is_about_place: false,
+        cause: None,
         place: place(view, &hall, name, wanted.kind(), interval)?,
         rows: vec![Row::Desk, Row::Hall, Row::Time],
-        event: None,
+        events: Vec::new(),
     })
 }

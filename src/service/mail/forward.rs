@@ -1,6 +1,6 @@
 //! Forwarding of emails with a token, from a node without a mail server to the queue of one that has one.
 
-use mesto_booking::{settings::Language, text};
+use mesto_booking::{format::Added, settings::Language, text};
 
 use super::{EmailKind, TokenEmail};
 use crate::{Service, accounts::sessions::Secret};
@@ -15,19 +15,22 @@ impl TokenEmail {
         let (to, id) = (self.to.clone(), self.message_id.clone());
         let token = self.token.reveal().to_owned();
         let forwarded: Forwarded = (to, self.language, id, self.at_ms, self.purpose, token);
-        mesto_booking::codec::encode(&forwarded)
+        mesto_booking::codec::encode(&(forwarded, Added::<9, _>(self.about.clone())))
     }
 }
 
 impl Service {
     /// Queues an email that another node has forwarded. Returns whether it was queued.
     pub fn queue_forwarded_email(&self, message: &[u8]) -> bool {
-        let Ok(forwarded) = mesto_booking::codec::decode::<Forwarded>(message) else {
+        let Ok((forwarded, about)) =
+            mesto_booking::codec::decode::<(Forwarded, Added<9, String>)>(message)
+        else {
             return false;
         };
         let (to, language, message_id, at_ms, purpose, token) = forwarded;
         let email = TokenEmail {
             to,
+            about: about.0,
             name: None,
             language,
             message_id,

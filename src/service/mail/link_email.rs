@@ -18,7 +18,7 @@ use mesto_booking::{
 
 use super::{
     Email, TokenEmail,
-    booking_email::has_proven_authors,
+    booking_event::has_proven_authors,
     i18n::Texts,
     plan::Recipient,
     quoting::{Quoted, UserText},
@@ -31,14 +31,25 @@ pub(super) enum LinkEmail {
     /// It quotes only the team's name, which an administrator chose, because the address may be anybody's.
     TeamInvitation(Name),
     Pass(Pass),
-    /// A pending booking. It quotes nothing that the requester has written.
+    /// A booking that staff are to look at. It quotes nothing that the requester has written.
     Request {
+        /// The Fluent id of its text, and the path of its link.
+        id: &'static str,
+        path: String,
         place: String,
         interval: Interval,
         time_zone: TimeZoneName,
     },
     /// The name of a visitor or attendee, if it may be quoted.
     Arrival(Option<Quoted>),
+    /// An attendee has declined a meeting.
+    Declined {
+        name: Option<Quoted>,
+        when: (Interval, TimeZoneName),
+        /// Whether the later dates of its series are declined too.
+        is_series: bool,
+        path: String,
+    },
     /// For an organiser without a seat.
     Group(OrganisedGroup),
     Security(SecurityEmail),
@@ -68,7 +79,16 @@ impl LinkEmail {
             }
             _ if view.now > event.at.plus_ms(MAX_AGE_MS) => return None,
             EventKind::StaffEmailDue { booking, user } => {
-                let booking = query::booking(view.store, booking).filter(Booking::is_pending)?;
+                let booking = query::booking(view.store, booking).filter(Booking::is_active)?;
+                let (id, path) = match (booking.is_pending(), &booking.approved_as.0) {
+                    (true, None) => ("staff-request", "/admin/requests".to_owned()),
+                    (true, Some(_)) => ("staff-change", "/admin/requests".to_owned()),
+                    (false, _) => {
+                        view.details(&booking, Actor::Member(user))
+                            .approved_answers?;
+                        ("staff-answers", format!("/bookings/{}", booking.id))
+                    }
+                };
                 let is_staff = |it: &User| {
                     it.is_active()
                         && [Role::Admin, Role::FrontDesk(booking.space)].contains(&it.role)
@@ -83,6 +103,8 @@ impl LinkEmail {
                     user,
                     query::user(view.store, user).filter(is_staff)?.email?,
                     LinkEmail::Request {
+                        id,
+                        path,
                         place,
                         interval,
                         time_zone: space.time_zone,
@@ -109,6 +131,9 @@ impl LinkEmail {
                     UserText::new(attendee.person.label(), has_proven_authors(view, &booking));
                 arrival(view, booking.user, name)?
             }
+            EventKind::AttendeeDeclined {
+                booking, number, ..
+            } => decline(view, &query::booking(view.store, booking)?, number)?,
             EventKind::OrganiserEmailDue { group } => {
                 let group = OrganisedGroup::of(view, group)?;
                 let user = query::user(view.store, group.group.organiser)?;
@@ -150,17 +175,14 @@ impl LinkEmail {
                 &[("team", team.as_str())],
             ),
             LinkEmail::Request {
+                id,
+                path,
                 place,
                 interval,
                 time_zone,
             } => {
                 let when = super::render::when_in(frame.language, *interval, time_zone);
-                frame.render_link(
-                    "staff-request",
-                    public_url,
-                    "/admin/requests",
-                    &[("place", place), ("when", &when)],
-                )
+                frame.render_link(id, public_url, path, &[("place", place), ("when", &when)])
             }
             LinkEmail::Arrival(name) => frame.render_link(
                 "visitor-arrived",
@@ -168,6 +190,27 @@ impl LinkEmail {
                 "/bookings",
                 &[("name", name.as_ref().map_or("…", Quoted::as_str))],
             ),
+            LinkEmail::Declined {
+                name,
+                when: (interval, zone),
+                is_series,
+                path,
+            } => {
+                let (name, when) = (
+                    name.as_ref().map_or("…", Quoted::as_str),
+                    super::render::when_in(frame.language, *interval, zone),
+                );
+                frame.render_link(
+                    if *is_series {
+                        "series-declined"
+                    } else {
+                        "attendee-declined"
+                    },
+                    public_url,
+                    path,
+                    &[("name", name), ("when", &when)],
+                )
+            }
             LinkEmail::Group(it) => {
                 let place = format!("{}, {}", it.desks.join(", "), it.space);
                 let when = super::render::when_in(frame.language, it.interval, &it.time_zone);
@@ -218,4 +261,36 @@ fn arrival(
     let host = query::user(view.store, host)?;
     let name = name.quote(host.email_verified_at.is_some());
     Some((host.id, host.email?, LinkEmail::Arrival(name)))
+}
+
+/// The email to an organiser, while the attendee's decline stands.
+fn decline(
+    view: &ReadView<'_>,
+    booking: &Booking,
+    number: u16,
+) -> Option<(UserId, text::Email, LinkEmail)> {
+    let (host, details) = (
+        query::user(view.store, booking.user)?,
+        view.details(booking, Actor::Member(booking.user)),
+    );
+    let mut declined = details
+        .attendees
+        .iter()
+        .filter(|it| !it.is_invited() && it.user != Some(host.id));
+    let person = &declined.find(|it| it.number == number)?.person;
+    let mut later = query::dates_with(
+        view.store,
+        mesto_booking::meetings::invitation::Meeting::of(booking),
+        number,
+        person.email.as_ref()?,
+    );
+    later.retain(|it| it.booking.is_active() && it.booking.interval > booking.interval);
+    let name = UserText::new(person.label(), has_proven_authors(view, booking));
+    let email = LinkEmail::Declined {
+        is_series: !later.is_empty() && later.iter().all(|it| !it.attendee.is_invited()),
+        name: name.quote(host.email_verified_at.is_some()),
+        when: (booking.interval, details.time_zone.clone()),
+        path: format!("/bookings/{}", booking.id),
+    };
+    Some((host.id, host.email?, email))
 }

@@ -64,7 +64,14 @@ fn headers(email: &Email, from: &Mailbox) -> Result<MessageBuilder, SendError> {
         let name = HeaderName::new_from_ascii_str(name);
         HeaderValue::new(name, value.to_owned())
     };
-    Ok(Message::builder()
+    let mut builder = Message::builder();
+    if let Some(address) = email.reply_to.as_ref().and_then(|it| it.parse().ok()) {
+        builder = builder.reply_to(address);
+    }
+    if let Some(url) = &email.unsubscribe {
+        builder = builder.raw_header(header("List-Unsubscribe", &format!("<{url}>")));
+    }
+    Ok(builder
         .from(from.clone())
         .to(email.to.parse().map_err(|_| MALFORMED)?)
         .raw_header(subject(&email.subject))

@@ -13,6 +13,7 @@ mod account_email;
 mod address_guard;
 mod backlog;
 mod booking_email;
+mod booking_event;
 mod brand;
 mod due;
 mod file;
@@ -56,6 +57,8 @@ pub use oauth::parse_token_url;
 pub use plan::Origin;
 pub(crate) use plan::language_of;
 pub use queue::{MailQueue, QueueFull, QueueStatus};
+pub(crate) use quoting::host_name;
+pub(crate) use render::when_in;
 pub use smtp::SmtpTransport;
 pub use smtp_options::{SmtpLogin, SmtpOptions, SmtpTls, helo_name};
 pub use smtp_reply::{outage_advice, outage_reply_code};
@@ -75,6 +78,10 @@ pub struct Email {
     pub html: String,
     /// An iTIP message (RFC 5546), with its method.
     pub calendar: Option<(String, &'static str)>,
+    /// The address that a reply goes to, instead of the sender's.
+    pub reply_to: Option<String>,
+    /// The URL at which the recipient can stop such emails.
+    pub unsubscribe: Option<String>,
     /// The image that `html` refers to.
     pub logo: Option<crate::branding::images::Image>,
     pub at: Instant,
@@ -146,6 +153,7 @@ mod fixtures {
             language: Language::Russian,
             message_id: "id1".to_owned(),
             at_ms: 1_772_433_000_000,
+            about: None,
             name: None,
             purpose: super::EmailKind::PasswordReset,
             token: Secret::new("s3cret".to_owned()),

@@ -27,6 +27,8 @@ impl Email {
             text: format!("{}\n", text.trim_end()),
             html: html.into_string(),
             calendar: None,
+            reply_to: None,
+            unsubscribe: None,
             logo: None,
             at,
         }

@@ -139,6 +139,7 @@ impl Delivery {
             language,
             message_id: format!("{}-{cluster}", self.id),
             at_ms: self.event.at.as_ms(),
+            about: None,
             name: None,
             purpose: EmailKind::Invitation,
             token: Secret::new(String::new()),

@@ -1,6 +1,12 @@
 //! Users' text in emails. Anybody can register, and type anybody's address, so an email must not advertise for a stranger.
 
-use mesto_booking::accounts::account::{Role, User};
+use mesto_booking::{
+    accounts::account::{Role, User},
+    bookings::booking::Booking,
+    query,
+};
+
+use crate::ReadView;
 
 /// Text that a user has typed. An email takes it only as [`Quoted`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -27,7 +33,7 @@ impl UserText {
         }
     }
 
-    /// A link, an address or a phone number goes only from a proven author to a verified address.
+    /// A link, an address or a phone number goes only from a proven author, and to a verified address or from a trusted host.
     pub(super) fn quote(self, to_verified: bool) -> Option<Quoted> {
         match self {
             Self::Proven(text) if to_verified => Some(Quoted(text)),
@@ -47,6 +53,30 @@ impl Quoted {
     pub(super) fn as_str(&self) -> &str {
         &self.0
     }
+}
+
+/// An organiser's name, or else their address. A recipient who may be a stranger learns only a verified address.
+pub(super) fn name_of(organiser: User, is_colleague: bool, takes_any_text: bool) -> Option<Quoted> {
+    let (is_proven, is_known) = (is_proven(&organiser), is_colleague || takes_any_text);
+    let address = organiser.email?;
+    let name = organiser.display_name.filter(|_| is_known);
+    let name = name.and_then(|it| UserText::new(it, is_proven).quote(takes_any_text));
+    name.or((is_known || is_proven).then(|| Quoted::trusted(address)))
+}
+
+/// The host of a meeting, as an attendee is told.
+pub(crate) fn host_name(
+    view: &ReadView<'_>,
+    booking: &Booking,
+    to_verified: bool,
+) -> Option<String> {
+    let takes_any_text = to_verified || query::is_trusted_host(view.store, booking.user);
+    name_of(
+        query::user(view.store, booking.user)?,
+        false,
+        takes_any_text,
+    )
+    .map(|it| it.0)
 }
 
 fn has_contact(text: &str) -> bool {

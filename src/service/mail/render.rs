@@ -10,12 +10,12 @@ use mesto_booking::{
 
 use super::{
     Brand, Email,
-    booking_email::{About, BookingEmail, Row, Wording},
+    booking_email::{About, BookingEmail, Cause, Row, Wording},
     i18n::Texts,
     quoting::Quoted,
 };
 use crate::{
-    bookings::ical::{Calendar, Event, Method, Parties, Status},
+    bookings::ical::{Calendar, Event, Method, Status},
     spaces::local_time::{IntervalFormat, LocalTime},
 };
 
@@ -34,7 +34,9 @@ impl BookingEmail {
         let of_kind = |id: &str| texts.format(id, [("kind", place.kind.name().into())]);
         let title = of_kind(&format!("{topic}-subject"));
         let summary = of_kind(&format!("{topic}{variant}"));
+        let unsubscribe = self.link.clone().filter(|_| !self.has_account);
         let footer = match wording {
+            Wording::ToAttendee if unsubscribe.is_some() => "footer-to-outsider",
             Wording::ToAttendee => "footer-to-attendee",
             Wording::ToGuest if approval.is_some() => "footer-to-requester",
             Wording::ToGuest => "footer-to-guest",
@@ -44,9 +46,42 @@ impl BookingEmail {
         let greeting = texts.greeting(self.name.as_ref().map(Quoted::as_str));
         let desk = format!("{}, {}", place.desk, place.space);
         let when = when_in(self.language, place.interval, &place.time_zone);
-        let subject = format!("{title}: {desk}, {when}");
+        let count = |id, count: usize| texts.format(id, [("count", count.into())]);
+        let in_zone = |interval| when_in(self.language, interval, &place.time_zone);
+        let (mut meeting, mut dates) = (String::new(), String::new());
+        for row in &self.about.rows {
+            match row {
+                Row::Title(text) if *wording == Wording::ToAttendee => {
+                    meeting = format!("{} · ", text.as_str())
+                }
+                Row::Affected(all @ 2..) => dates = format!(" · {}", count("series-dates", *all)),
+                _ => {}
+            }
+        }
+        let subject = format!("{title}: {meeting}{desk}, {when}{dates}");
         let rows = self.about.rows.iter().map(|row| match row {
             Row::Title(text) => ("row-title", text.as_str().to_owned()),
+            Row::Description(text) => ("row-description", text.as_str().to_owned()),
+            Row::Address(text) => ("row-address", text.clone()),
+            Row::AttendeesNotEmailed(all) => ("row-note", count("attendees-not-emailed", *all)),
+            Row::ApprovedAs(desk, at) => ("row-approved-as", format!("{desk}, {}", in_zone(*at))),
+            Row::Affected(1) => ("row-affected", texts.get("series-this-date")),
+            Row::Affected(all) => ("row-affected", count("series-from-this-date", *all)),
+            Row::Dates(all, last) => {
+                let last = texts.date(LocalTime::of(*last, &place.time_zone).date);
+                (
+                    "row-series",
+                    texts.format(
+                        "series-until",
+                        [
+                            ("dates", count("series-dates", *all).into()),
+                            ("date", last.into()),
+                        ],
+                    ),
+                )
+            }
+            Row::OtherDate(desk, at) => ("row-other-date", format!("{desk}, {}", in_zone(*at))),
+            Row::CancelledDate(at) => ("row-cancelled-date", in_zone(*at)),
             Row::Guest(text) => ("row-guest", text.as_str().to_owned()),
             Row::GuestNotEmailed => ("row-note", texts.get("guest-not-emailed")),
             Row::Pending => ("row-note", texts.get("meeting-pending")),
@@ -73,7 +108,11 @@ impl BookingEmail {
             .iter()
             .map(|(name, value)| format!("{name}: {value}\n"))
             .collect();
-        let open = texts.get("open-booking");
+        let open = texts.get(if *wording == Wording::ToAttendee {
+            "open-invitation"
+        } else {
+            "open-booking"
+        });
         let link = self.link.as_ref().map(|link| format!("{open}: {link}\n\n"));
         let link = link.unwrap_or_default();
         let body = html! {
@@ -81,7 +120,7 @@ impl BookingEmail {
             p { (summary) }
             table role="presentation" {
                 @for (name, value) in &rows {
-                    tr { td style="padding:2px 16px 2px 0;color:#52605a" { (name) } td { strong { (value) } } }
+                    tr { td style="padding:2px 16px 2px 0;color:#52605a;vertical-align:top" { (name) } td style="white-space:pre-line" { strong { (value) } } }
                 }
             }
             @if let Some(link) = &self.link { (brand.button(link, &open)) }
@@ -95,11 +134,9 @@ impl BookingEmail {
             subject,
             text: format!("{greeting}\n\n{summary}\n\n{listed}\n{link}{footer}\n"),
             html: html.into_string(),
-            calendar: self
-                .about
-                .event
-                .as_ref()
-                .map(|event| attachment(self, event)),
+            calendar: attachment(&self.about.events),
+            reply_to: self.reply_to.clone(),
+            unsubscribe,
             logo: brand.logo.clone(),
             at: self.at,
         }
@@ -108,7 +145,10 @@ impl BookingEmail {
     /// The Fluent id of the topic, and the suffix that selects its summary.
     fn fluent_id(&self) -> (&'static str, &'static str) {
         let About {
-            wording, approval, ..
+            wording,
+            approval,
+            cause,
+            ..
         } = self.about;
         let actor = match wording {
             Wording::ToGuest => "-to-guest",
@@ -123,11 +163,12 @@ impl BookingEmail {
             .iter()
             .any(|it| matches!(it, Row::Unavailable(_)));
         match self.topic {
-            Topic::Changed if self.about.is_about_place && is_unavailable => ("unavailable", ""),
-            Topic::Changed if self.about.is_about_place => ("changed", "-place"),
+            Topic::Changed if cause == Some(Cause::Place) && is_unavailable => ("unavailable", ""),
+            Topic::Changed if cause == Some(Cause::Place) => ("changed", "-place"),
             Topic::Booked if wording == Wording::ToAttendee => ("meeting-invited", ""),
             Topic::Changed if wording == Wording::ToAttendee => ("meeting-changed", ""),
             _ if wording == Wording::ToAttendee => ("meeting-cancelled", ""),
+            Topic::Changed if cause == Some(Cause::NotApproved) => ("change-declined", ""),
             Topic::Booked | Topic::Changed | Topic::Promoted if is_request => ("requested", ""),
             Topic::Booked if approval == Some(Approval::Approved) => ("approved", ""),
             Topic::Cancelled if approval == Some(Approval::Declined) => ("declined", ""),
@@ -166,27 +207,21 @@ impl Texts {
 }
 
 /// The iCalendar attachment and its method.
-fn attachment(email: &BookingEmail, event: &Event) -> (String, &'static str) {
-    let method = match event.status {
+fn attachment(events: &[Event]) -> Option<(String, &'static str)> {
+    let method = match events.first()?.status {
         Status::Tentative | Status::Confirmed => Method::Request,
         Status::Cancelled => Method::Cancel,
     };
     let calendar = Calendar {
         name: "Mesto".to_owned(),
         method: Some(method),
-        events: vec![Event {
-            parties: Some(Parties {
-                organizer: email.from.clone(),
-                attendee: email.to.clone(),
-            }),
-            ..event.clone()
-        }],
+        events: events.to_vec(),
     };
-    (calendar.render(), method.name())
+    Some((calendar.render(), method.name()))
 }
 
 /// In the space's local time: `3 March 2026, 10:00–12:00 (Europe/Moscow)`.
-pub(super) fn when_in(language: Language, interval: Interval, zone: &TimeZoneName) -> String {
+pub(crate) fn when_in(language: Language, interval: Interval, zone: &TimeZoneName) -> String {
     let date = |day| Texts::of(language).date(day);
     let format = IntervalFormat {
         first_date: Some(&date),
@@ -232,12 +267,19 @@ mod tests {
             description: String::new(),
             status,
             is_busy: false,
-            parties: None,
+            parties: Some(crate::bookings::ical::Parties {
+                organizer: "mesto@example.com".to_owned(),
+                attendee: "anna@example.com".to_owned(),
+                host: None,
+                has_accepted: true,
+            }),
+            recurring: None,
         };
         BookingEmail {
             id: "ltr_1@mesto".to_owned(),
             to: "anna@example.com".to_owned(),
-            from: "mesto@example.com".to_owned(),
+            reply_to: None,
+            has_account: true,
             name: Some(Quoted::trusted("Анна <b>")),
             language,
             topic,
@@ -246,7 +288,7 @@ mod tests {
             about: About {
                 wording: Wording::ByAnother,
                 approval: None,
-                is_about_place: false,
+                cause: None,
                 place: Place {
                     desk: "A-1".to_owned(),
                     kind: DeskKind::Desk,
@@ -256,7 +298,7 @@ mod tests {
                     interval,
                 },
                 rows: vec![Row::Desk, Row::Hall, Row::Time],
-                event: Some(event),
+                events: vec![event],
             },
         }
     }

@@ -1,8 +1,19 @@
 //! Approving and declining pending bookings.
 
-use mesto_booking::{ids::BookingId, meetings::MeetingCommand, text::Notice};
+use mesto_booking::{
+    Instant,
+    format::Since,
+    ids::{BookingId, SeriesId},
+    meetings::{Dates, Decision, MeetingCommand},
+    query,
+    text::Notice,
+};
 
-use crate::{Failure, Indexed, Service, Staff, Write, bookings::shown::ShownBooking};
+use crate::{
+    Consistency, Failure, Indexed, Service, Staff, Viewer, Write,
+    bookings::{series::ShownSeries, series_change::Bound, shown::ShownBooking},
+    write::outcome,
+};
 
 impl Service {
     /// Approves a booking; approving it again changes nothing.
@@ -25,7 +36,7 @@ impl Service {
             .await
     }
 
-    /// Declines a booking, which cancels it; declining it again changes nothing.
+    /// Declines a booking, which cancels it or takes its change back; declining it again changes nothing.
     ///
     /// # Errors
     /// As [`Self::approve`].
@@ -45,5 +56,71 @@ impl Service {
         };
         self.propose_and_show(staff.actor(), write, command.into())
             .await
+    }
+
+    /// Approves or declines the pending bookings of a series that start within a range.
+    ///
+    /// # Errors
+    /// Fails if the caller manages none of its bookings, or none in the range is pending or has this decision.
+    #[crate::boxed]
+    pub async fn decide_series(
+        &self,
+        staff: &Staff,
+        write: &Write,
+        series: SeriesId,
+        range: [Option<Bound>; 2],
+        decision: Decision,
+    ) -> Result<Indexed<ShownSeries>, Failure> {
+        let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
+            let space = query::series(view.store, series)
+                .and_then(|(it, _)| query::space(view.store, it.space));
+            let zone = space.ok_or(Failure::NotFound("series"))?.details.time_zone;
+            let first = range[0].map_or(Instant::EPOCH, |it| it.first(&zone));
+            let dates = Dates::Between(first, range[1].map_or(Instant::MAX, |it| it.last(&zone)));
+            Ok(MeetingCommand::DecideSeries {
+                since: Since,
+                series,
+                dates,
+                decision: decision.clone(),
+            }
+            .into())
+        });
+        let proposed = self
+            .propose_or_replay(staff.actor(), write, read.await?.value)
+            .await?;
+        match staff.caller() {
+            Some(caller) => self.show_series(caller, proposed).await,
+            None => {
+                self.show_series_to(staff.actor(), proposed, |_, _| true)
+                    .await
+            }
+        }
+    }
+
+    /// Approves or declines those of these bookings of a series that still have these versions. Returns their number.
+    #[crate::boxed]
+    pub async fn decide_dates(
+        &self,
+        staff: &Staff,
+        write: &Write,
+        series: SeriesId,
+        seen: Vec<(BookingId, u32)>,
+        decision: Decision,
+    ) -> Result<usize, Failure> {
+        let command = MeetingCommand::DecideSeries {
+            since: Since,
+            series,
+            dates: Dates::Seen(seen),
+            decision,
+        };
+        let proposed = self.propose(staff.actor(), write, command.into()).await?;
+        let Indexed { value, index } = outcome!(proposed, Series { bookings, .. } => bookings)?;
+        Ok(value.iter().filter(|it| it.index == index).count())
+    }
+
+    /// Whether the cluster's format has descriptions, replies, and series with details.
+    #[must_use]
+    pub fn has_invitations(&self) -> bool {
+        mesto_booking::format::has_invitations(self.replica.format())
     }
 }

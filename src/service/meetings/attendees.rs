@@ -1,6 +1,12 @@
 //! The meetings that a member is invited to, and checking attendees in.
 
-use mesto_booking::{bookings::booking::Booking, ids::BookingId, meetings::MeetingCommand, query};
+use mesto_booking::{
+    bookings::booking::Booking,
+    format::Since,
+    ids::BookingId,
+    meetings::{MeetingCommand, attendee::Response, invitation::Meeting},
+    query,
+};
 
 use crate::{
     Caller, Consistency, Failure, Indexed, ReadView, Service, Staff, Write,
@@ -17,6 +23,7 @@ pub struct Invitation {
     pub shown: ShownBooking,
     /// The organiser's name or address.
     pub organiser: Option<String>,
+    pub has_accepted: bool,
 }
 
 impl Service {
@@ -60,6 +67,26 @@ impl Service {
             .index)
     }
 
+    /// Replies to an invitation, for one date or for all of a series that are still to come.
+    #[crate::boxed]
+    pub async fn respond(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        meeting: Meeting,
+        response: Response,
+    ) -> Result<u64, Failure> {
+        let command = MeetingCommand::Respond {
+            since: Since,
+            meeting,
+            response,
+        };
+        Ok(self
+            .propose(caller.actor(), write, command.into())
+            .await?
+            .index)
+    }
+
     /// Records that an attendee has come, and tells the organiser.
     #[crate::boxed]
     pub async fn check_in_attendee(
@@ -78,6 +105,7 @@ impl Service {
 fn invitation(view: &ReadView<'_>, caller: &Caller, booking: &Booking) -> Invitation {
     Invitation {
         shown: view.show(booking, caller.actor()),
+        has_accepted: query::has_accepted(view.store, booking, caller.user),
         organiser: query::user(view.store, booking.user).map(|it| it.name().to_owned()),
     }
 }

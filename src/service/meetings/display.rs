@@ -160,7 +160,8 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
         .bookings
         .iter()
         .filter(|it| it.interval.overlaps(rest));
-    let bookings = Vec::from_iter(taken.filter_map(|it| query::booking(view.store, it.booking)));
+    let bookings =
+        Vec::from_iter(taken.filter_map(|it| query::booking_on_sheet(view.store, desk.id, it)));
     let slot = schedule.slot_at(view.now);
     let is_open = space.details.open && desk.active && slot.is_some();
     let state = match (occupancy.taken_until(), occupancy.obstacle_at(view.now)) {

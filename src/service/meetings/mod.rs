@@ -5,6 +5,7 @@ pub mod attendees;
 pub mod devices;
 pub mod display;
 mod door;
+pub mod invitation_link;
 pub mod public_requests;
 pub mod questions;
 mod request_token;

@@ -9,11 +9,13 @@ use mesto_booking::{
     Actor, Command, Instant, Interval, Refusal,
     bookings::info::Guest,
     bookings::origin::Origin,
+    format::{self, Added, Since},
     ids::DeskId,
     instant::{HOUR_MS, MINUTE_MS},
     meetings::{MeetingCommand, question::Question},
     query::{self, Reader},
     secret::TokenHash,
+    settings::Language,
     spaces::{
         calendar::LocalDate,
         layout::{Desk, Space},
@@ -34,7 +36,7 @@ use crate::{
     },
     collation::sort_by_name,
     limits::RATE_LIMITER_ENTRIES,
-    mail::EmailKind,
+    mail::{EmailKind, TokenEmail, language_of, when_in},
     rate_limiter::{RateLimiter, too_many},
     spaces::{occupancy::Occupancy, schedule::Schedule},
 };
@@ -86,6 +88,8 @@ pub struct NewRequest {
     pub name: DisplayName,
     pub email: Email,
     pub answers: GivenAnswers,
+    /// The language of the form, and so of the emails.
+    pub language: Option<Language>,
 }
 
 /// The rooms of a space that the public may ask for, on one date.
@@ -211,7 +215,18 @@ impl Service {
             );
             let checked = query::check_request(view.judged(), wanted.desk, &placement, None);
             checked.map_err(|refusal| discreet(Failure::refused(refusal, view.index)))?;
-            Ok(SealedRequest {
+            let language = wanted.language.unwrap_or_else(|| language_of(view, None));
+            let (room, space) = (
+                query::desk(view.store, wanted.desk),
+                space_at(view, wanted.desk)?.details.clone(),
+            );
+            let when = when_in(language, placement.interval, &space.time_zone);
+            let is_current = format::has_invitations(view.format);
+            let about = room
+                .filter(|_| is_current)
+                .map(|it| format!("{}, {}: {when}", it.label, space.name));
+            let request = SealedRequest {
+                language: Added(wanted.language.filter(|_| is_current)),
                 desk: wanted.desk,
                 interval: placement.interval,
                 guest: Guest {
@@ -220,10 +235,11 @@ impl Service {
                 },
                 answers: serde_json::Value::Object(answers).to_string(),
                 expires_at: view.now.plus_ms(CONFIRM_WITHIN_MS),
-            })
+            };
+            Ok((request, language, about))
         });
         let Indexed {
-            value: request,
+            value: (request, language, about),
             index,
         } = read.await?.transpose()?;
         if self.mail_queue.is_off() {
@@ -236,7 +252,12 @@ impl Service {
             .take(&wanted.email, client, self.now_ms(), true)?;
         let token = self.seal_request(context, &request).await?;
         let id = blake3::hash(token.as_bytes()).to_hex()[..32].to_owned();
-        self.queue_email(&wanted.email, None, EmailKind::RoomRequest, (id, token));
+        let email = self.token_email(&wanted.email, None, EmailKind::RoomRequest, (id, token));
+        self.queue(TokenEmail {
+            language,
+            about,
+            ..email
+        });
         Ok(index)
     }
 
@@ -288,6 +309,32 @@ impl Service {
             return Ok(booking);
         }
         let command = MeetingCommand::WithdrawRequest {
+            token: request_token::hash(token),
+        };
+        let proposed = self
+            .propose(Actor::System, &Write::unkeyed(context), command.into())
+            .await?;
+        self.show_to(Reader::Guest, proposed).await
+    }
+
+    /// Checks in to the booking of a link.
+    #[crate::boxed]
+    pub async fn check_in_request(
+        &self,
+        context: &Context,
+        token: &str,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let booking = self
+            .booking_of_request(token)
+            .await?
+            .ok_or_else(invalid_token)?;
+        let (key, now_ms) = (booking.value.details.booking.id.to_string(), self.now_ms());
+        self.invitation_links
+            .check(&key, now_ms)
+            .map_err(too_many)?;
+        self.invitation_links.failed(&key, now_ms);
+        let command = MeetingCommand::CheckInRequest {
+            since: Since,
             token: request_token::hash(token),
         };
         let proposed = self
@@ -369,6 +416,7 @@ fn confirmation(
         placement,
         guest,
         answers,
+        language: request.language,
     }
     .into())
 }

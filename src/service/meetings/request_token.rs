@@ -27,6 +27,7 @@ pub(super) struct SealedRequest {
     /// A JSON object. It is checked again at the confirmation, since the questions may have changed.
     pub(super) answers: String,
     pub(super) expires_at: Instant,
+    pub(super) language: mesto_booking::format::Added<9, mesto_booking::settings::Language>,
 }
 
 /// The bytes of a token, which has one spelling only: the key's id, the nonce and the ciphertext.

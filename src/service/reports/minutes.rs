@@ -98,14 +98,11 @@ pub(super) fn of_month(
     let running: BTreeSet<_> = moments
         .flat_map(|at| running_at(store, space, at))
         .collect();
-    for booking in running.iter().filter_map(|id| query::booking(store, *id)) {
-        let starts = schedule.clock(booking.interval.starts());
-        if starts
-            .is_some_and(|it| (it.date, it.minute) != (booking.local.date, booking.local.minute))
-        {
-            // It began under an earlier time zone, and stays whole in the month of its stored date.
-            continue;
-        }
+    for booking in running
+        .iter()
+        .filter_map(|id| query::booking(store, *id))
+        .filter(|it| it.space == space)
+    {
         if Month::of(booking.local.date) == month {
             let Some(counts) = desks.get_mut(&booking.desk) else {
                 continue;
@@ -115,6 +112,9 @@ pub(super) fn of_month(
                 leads: Default::default(),
                 ..Counts::of(&booking)
             });
+        } else if whole.covers(booking.interval) {
+            // It was counted under an earlier time zone, in a month that does not find it here and so keeps it.
+            continue;
         }
         if let Some(part) = booking.interval.intersection(whole) {
             let mut minutes = Minutes::default();

@@ -193,8 +193,10 @@ impl Service {
                 self.read_local(|view| {
                     let taken = query::occupied(view.store, space.id, day).into_values();
                     let new = taken.flatten().filter(|taken| seen.insert(taken.booking));
-                    for booking in new.filter_map(|it| query::booking(view.store, it.booking)) {
-                        if Booked::from(&booking).days_in(month).next().is_some() {
+                    let new = new.filter_map(|it| query::booking(view.store, it.booking));
+                    for booking in new.flat_map(Booking::as_charged) {
+                        let is_here = spaces.iter().any(|it| it.id == booking.space);
+                        if is_here && Booked::from(&booking).days_in(month).next().is_some() {
                             visit(view, booking);
                         }
                     }

@@ -16,8 +16,8 @@ use std::{fmt, ops::RangeInclusive, str::FromStr};
 
 use icu_normalizer::ComposingNormalizer;
 use mesto_booking::text::{
-    DisplayName, Email, Label, MailDomain, Name, Notice, Phone, Reason, Slug, StaffNote, TextError,
-    TimeZoneName, Title,
+    Description, DisplayName, Email, Label, MailDomain, Name, Notice, Phone, Reason, Slug,
+    StaffNote, StreetAddress, TextError, TimeZoneName, Title,
 };
 
 pub(crate) use self::{
@@ -95,6 +95,24 @@ impl Typed for Notice {}
 impl Typed for Phone {}
 impl Typed for Reason {}
 impl Typed for Title {}
+
+impl Typed for Description {
+    /// A line break counts as one character, however a browser sends it.
+    fn canonical(text: String) -> Option<String> {
+        Some(text.replace("\r\n", "\n"))
+    }
+}
+
+impl Typed for StreetAddress {
+    /// The lines of a pasted address are joined.
+    fn canonical(text: String) -> Option<String> {
+        let lines = text
+            .lines()
+            .map(|it| it.trim().trim_end_matches(','))
+            .filter(|it| !it.is_empty());
+        Some(Vec::from_iter(lines).join(", "))
+    }
+}
 
 impl Typed for StaffNote {
     /// Line breaks become spaces.

@@ -28,8 +28,8 @@ const NEXT_PLAN: u8 = 40;
 const INVITATION_EXPIRES: u8 = 41;
 const NEXT_TEAM: u8 = 42;
 pub(crate) const TIMERS: [u8; 3] = [NEXT_PLAN, INVITATION_EXPIRES, NEXT_TEAM];
-/// Those that delete saved charges and names for invoices, or find nothing to do.
-pub(crate) const EXPIRIES: [u8; 3] = [43, 44, 45];
+/// Those that delete saved charges, names for invoices and counted recipients, or find nothing to do.
+pub(crate) const EXPIRIES: [u8; 4] = [43, 44, 45, 52];
 
 #[derive(Default)]
 pub(crate) struct Charges {

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use mesto_booking::{
     Actor, Instant,
     accounts::account::Role,
+    bookings::booking::Booking,
     codec,
     ids::{BookingId, UserId},
     instant::DAY_MS,
@@ -180,6 +181,12 @@ fn check_approvals(stored: &Stored, now: Instant) -> Result<(), String> {
             (EventKind::Approved { .. }, true) => Approval::Approved,
             (EventKind::Declined { .. }, true) if event.actor == Actor::System => Approval::Expired,
             (EventKind::Declined { .. }, true) => Approval::Declined,
+            // A change that was not approved has returned.
+            (EventKind::Moved { .. }, false)
+                if matches!(old, Some(Approval::Declined | Approval::Expired)) =>
+            {
+                Approval::Approved
+            }
             (EventKind::Cancelled { .. }, true) => Approval::Withdrawn,
             (EventKind::Approved { .. } | EventKind::Declined { .. }, false)
             | (EventKind::CheckedIn { .. }, true) => {
@@ -201,6 +208,15 @@ fn check_approvals(stored: &Stored, now: Instant) -> Result<(), String> {
             Some(Approval::Expired) => booking.cancelled_at.is_some_and(|at| at >= starts),
             Some(Approval::Approved) | None => true,
         };
+        let is_in_the_way = |approved: Booking| {
+            let mut others = stored
+                .active()
+                .filter(|it| it.id != *id && it.desk == approved.desk);
+            others.any(|it| it.interval.overlaps(approved.interval))
+        };
+        if booking.as_approved().is_some_and(is_in_the_way) {
+            return Err(format!("the approved time of {booking:?} is given twice"));
+        }
         let told = replayed.get(id).copied();
         if !is_possible || told != booking.approval.0 {
             return Err(format!(

@@ -63,8 +63,18 @@ impl Client {
                 .token(&token),
         )
         .await?;
-        self.body_of(act(&id, "decline").body(json!({"reason": "Closed"})))
-            .await?;
+        // Staff try to take the approved time, before and after the change is decided. The audit finds it if they get it.
+        let take = post(
+            "bookings",
+            json!({"desk": desks[0], "starts_at": instant(SLOT + 1)}),
+        )
+        .token(&as_staff);
+        self.body_of(take.clone()).await;
+        if self.takes_step() {
+            self.body_of(act(&id, "decline").body(json!({"reason": "Closed"})))
+                .await?;
+            self.body_of(take).await;
+        }
 
         // A waitlist entry keeps its answers until a group gives the room up.
         let answers = json!({"purpose": "Audit"});
@@ -142,6 +152,21 @@ impl Client {
             self.body_of(call(method, &format!("visitors/{id}{verb}")).token(&token))
                 .await?;
         }
+
+        // A series with attendees gets a new time and end, and its room a feed.
+        let mut series = meeting(SLOT + 3, json!({"email": "client@example.org"}));
+        (series["rrule"], series["description"]) = ("FREQ=DAILY;COUNT=2".into(), "Agenda".into());
+        let series = format!(
+            "bookings/series/{}",
+            self.id_of(post("bookings/series", series).token(&token))
+                .await?
+        );
+        self.switch();
+        let change = json!({"start_time": "14:00", "until": instant(SLOT + 3 * 24)[..10]});
+        self.body_of(call("PATCH", &series).body(change).token(&token))
+            .await?;
+        self.body_of(call("POST", &format!("desks/{}/calendar-token", desks[0])).token(&as_member))
+            .await?;
         if self.takes_step() {
             self.body_of(call("DELETE", "me").token(&as_member)).await?;
         }

@@ -353,6 +353,19 @@ impl Cluster {
         self.child(id).lock().id()
     }
 
+    /// The user and system time of a node's process.
+    #[must_use]
+    pub fn cpu_ms(&self, id: u64) -> f64 {
+        let stat =
+            std::fs::read_to_string(format!("/proc/{}/stat", self.pid(id))).expect("the node runs");
+        let fields = stat.rsplit(") ").next().expect("fields").split(' ');
+        fields
+            .skip(11)
+            .take(2)
+            .map(|ticks| ticks.parse::<f64>().expect("a number") * 10.0)
+            .sum()
+    }
+
     /// SIGKILL.
     pub fn kill(&mut self, id: u64) {
         self.child(id).lock().kill().expect("our own child");

@@ -4,7 +4,7 @@ use mesto_booking::{
     bookings::{booking::BookingStatus, info::NewInfo},
     format::Added,
     ids::{BookingId, DeskId},
-    meetings::approval::Approval,
+    meetings::{approval::Approval, question::Answer},
     text::Email,
 };
 use mesto_service::{
@@ -18,7 +18,7 @@ use mesto_service::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::info::{GuestBody, GuestRequest, parse_info, parse_title};
+use super::info::{GuestBody, GuestRequest, parse_description, parse_info, parse_title};
 use crate::{
     meetings::wire::attendee::{AttendeeBody, AttendeeRequest, parse_attendees},
     spaces::wire::given,
@@ -54,6 +54,10 @@ pub struct BookingRequest {
     #[serde(default)]
     #[schema(min_length = 1, max_length = 100)]
     pub title: Option<String>,
+    /// An agenda or a video link, as private as the title. It may have several lines.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 1500)]
+    pub description: Option<String>,
     /// The desk is for this guest, and the user is the host. Staff may always; members as far as `guests_per_member` allows.
     #[serde(default)]
     pub guest: Option<GuestRequest>,
@@ -93,6 +97,10 @@ pub struct BookingChange {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>, min_length = 1, max_length = 100)]
     pub title: Option<Option<String>>,
+    /// The new description; `null` removes it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 1500)]
+    pub description: Option<Option<String>>,
     /// All answers from now on.
     #[serde(default)]
     #[schema(value_type = Option<Object>)]
@@ -127,6 +135,9 @@ pub struct BookingBody {
     pub anonymous: bool,
     /// The booking's title.
     pub title: Option<String>,
+    /// Its description; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
     /// The guest, if it is for one.
     pub guest: Option<GuestBody>,
     /// From when, in the space's local time.
@@ -158,7 +169,7 @@ pub struct BookingBody {
     pub index: u64,
     /// The id of the desk's zone when the booking was placed, if it had one.
     pub zone: Option<String>,
-    /// The `reason` that was given for cancelling it, or the `notice` of a bulk cancel.
+    /// The `reason` that was given for cancelling it or for declining its change, or the `notice` of a bulk cancel.
     pub notice: Option<String>,
     /// The check-in window; `null` if no check-in is required.
     pub check_in: Option<CheckInWindowBody>,
@@ -174,6 +185,13 @@ pub struct BookingBody {
     pub hold: Option<HoldBody>,
     /// `pending`, `approved` or `declined`, also for a request that has expired; `null` if it needs no approval or was withdrawn.
     pub approval: Option<String>,
+    /// The place that stays reserved while a change is `pending`; else left out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub approved_as: Option<ApprovedAsBody>,
+    /// The answers that staff have approved, if they have been changed since; else left out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Object>)]
+    pub approved_answers: Option<GivenAnswers>,
     /// `out_of_service`, `closed` or `partly_closed`, if staff have changed its desk or the opening hours so that it cannot be used; else left out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unavailable: Option<String>,
@@ -187,6 +205,19 @@ pub struct BookingBody {
     pub answers: GivenAnswers,
     /// The people who are invited. An attendee does not see them.
     pub attendees: Vec<AttendeeBody>,
+}
+
+/// The place that a booking returns to if its change is declined, taken back or not decided in time.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ApprovedAsBody {
+    /// The desk's id.
+    pub desk: String,
+    /// From when.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Until when.
+    #[schema(format = DateTime)]
+    pub ends_at: String,
 }
 
 /// A booking that a waitlist offers. Confirm it through the waitlist entry.
@@ -226,6 +257,7 @@ impl BookingRequest {
         let attendees = Some(parse_attendees(&self.attendees)?).filter(|it| !it.is_empty());
         Ok(NewInfo {
             attendees: Added(attendees),
+            description: Added(parse_description(self.description.as_deref())?),
             ..parse_info(self.title.as_deref(), self.guest.as_ref())?
         })
     }
@@ -265,6 +297,11 @@ impl BookingChange {
                 .map(|it| parse_title(it.as_deref()))
                 .transpose()?,
             answers: self.answers.clone(),
+            description: self
+                .description
+                .as_ref()
+                .map(|it| parse_description(it.as_deref()))
+                .transpose()?,
             attendees: self.attendees.as_deref().map(parse_attendees).transpose()?,
         })
     }
@@ -280,12 +317,13 @@ impl BookingChange {
             && self.ends_at.is_none()
             && self.title.is_none()
             && self.answers.is_none()
+            && self.description.is_none()
             && self.attendees.is_none()
         {
             fields.refuse(
                 "",
                 "empty",
-                "name a desk, a start or an end to move to, or a title, answers or attendees",
+                "name a desk, a start or an end to move to, or a title, a description, answers or attendees",
             );
         }
         let desk: Option<Option<DeskId>> =
@@ -354,12 +392,14 @@ impl BookingBody {
                 .0
                 .and_then(Approval::name)
                 .map(str::to_owned),
-            answers: shown
-                .details
-                .answers
-                .iter()
-                .map(|it| (it.key.to_string(), to_json(&it.value)))
-                .collect(),
+            answers: by_key(&shown.details.answers),
+            approved_answers: shown.details.approved_answers.as_deref().map(by_key),
+            description: shown.details.description.clone().map(String::from),
+            approved_as: booking.approved_as.0.as_ref().map(|it| ApprovedAsBody {
+                desk: it.desk.to_string(),
+                starts_at: show_instant(it.interval.starts(), zone),
+                ends_at: show_instant(it.interval.ends(), zone),
+            }),
             attendees: shown
                 .details
                 .attendees
@@ -372,6 +412,13 @@ impl BookingBody {
             }),
         }
     }
+}
+
+fn by_key(answers: &[Answer]) -> GivenAnswers {
+    answers
+        .iter()
+        .map(|it| (it.key.to_string(), to_json(&it.value)))
+        .collect()
 }
 
 #[must_use]

@@ -21,9 +21,18 @@ pub struct FeedBody {
 impl FeedBody {
     #[must_use]
     pub fn show(feed: &OpenFeed) -> Self {
+        Self::at("/api/v1/me/calendar.ics", feed)
+    }
+
+    #[must_use]
+    pub fn of_room(desk: mesto_booking::ids::DeskId, feed: &OpenFeed) -> Self {
+        Self::at(&format!("/api/v1/desks/{desk}/busy.ics"), feed)
+    }
+
+    fn at(path: &str, feed: &OpenFeed) -> Self {
         let token = feed.token.reveal();
         Self {
-            path: format!("/api/v1/me/calendar.ics?token={token}"),
+            path: format!("{path}?token={token}"),
             token,
             created_at: show_utc(feed.created_at),
         }

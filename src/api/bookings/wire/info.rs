@@ -3,7 +3,7 @@
 use mesto_booking::{
     bookings::info::{Guest, NewInfo, StoredGuest},
     query::BookingDetails,
-    text::{Notice, Title},
+    text::{Description, Notice, Title},
 };
 use mesto_service::Failure;
 use serde::{Deserialize, Serialize};
@@ -67,6 +67,12 @@ impl CancelRequest {
 
 pub fn parse_title(title: Option<&str>) -> Result<Option<Title>, Failure> {
     Ok(parse_info(title, None)?.title)
+}
+
+pub fn parse_description(text: Option<&str>) -> Result<Option<Description>, Failure> {
+    let mut fields = Fields::new();
+    let description = optional(text, |text| fields.text("/description", text));
+    fields.finish(description)
 }
 
 /// The title and the guest of a new booking.

@@ -6,9 +6,11 @@ use std::collections::BTreeSet;
 use mesto_booking::{
     bookings::{
         group_and_series::MAX_OCCURRENCES,
+        info::NewInfo,
         recurrence::{Frequency, MonthDay, Weekdays},
     },
-    format::Since,
+    format::{Added, Since},
+    meetings::Decision,
     spaces::calendar::LocalDate,
 };
 use mesto_service::{
@@ -22,8 +24,12 @@ use mesto_service::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::booking::{BookingBody, optional};
+use super::{
+    booking::{BookingBody, optional},
+    info::CancelRequest,
+};
 use crate::{
+    meetings::wire::attendee::{AttendeeBody, AttendeeRequest, parse_attendees},
     spaces::wire::{given, parse_minute},
     wire::{Fields, show_instant},
 };
@@ -73,7 +79,7 @@ pub struct SeriesRequest {
     pub rrule: Option<String>,
     /// Local dates that are left out.
     #[serde(default)]
-    #[schema(max_items = 40)]
+    #[schema(max_items = 106)]
     pub except: Vec<String>,
     /// The user to act for, by id or email address; defaults to the caller. Only for administrators and the space's front desk.
     #[serde(default)]
@@ -83,9 +89,37 @@ pub struct SeriesRequest {
     #[serde(default)]
     #[schema(value_type = Object, required = false)]
     pub answers: GivenAnswers,
+    /// The title of every booking.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 100)]
+    pub title: Option<String>,
+    /// An agenda or a video link, as private as the title. It may have several lines.
+    #[serde(default)]
+    #[schema(min_length = 1, max_length = 1500)]
+    pub description: Option<String>,
+    /// The people who are invited to every date of a room. Each gets one email, with one recurring event.
+    #[serde(default)]
+    #[schema(max_items = 50)]
+    pub attendees: Vec<AttendeeRequest>,
 }
 
-/// The bookings of a series to cancel.
+/// The bookings of a series to decline.
+#[derive(Debug, Default, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields, default)]
+pub struct SeriesDeclineRequest {
+    /// Only bookings that start at this time or later, or on this local date or later; all if omitted.
+    pub from: Option<String>,
+    /// Only bookings that start at this time or earlier, or on this local date or earlier.
+    pub until: Option<String>,
+    /// Why. The series' user is told.
+    #[schema(min_length = 1, max_length = 280)]
+    pub reason: Option<String>,
+}
+
+/// The first and the last of some bookings of a series.
+type Range = (Option<Bound>, Option<Bound>);
+
+/// The bookings of a series to cancel or to approve.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SeriesCancelRequest {
@@ -115,7 +149,7 @@ pub struct SeriesChangeRequest {
     #[serde(default)]
     #[schema(example = "10:00", pattern = "^[0-2][0-9]:[0-5][0-9]$")]
     pub start_time: Option<String>,
-    /// The local end time, up to `24:00`.
+    /// The local end time, up to `24:00`. One before the start is on the next day, if that makes 12 hours or less.
     #[serde(default)]
     #[schema(example = "11:30", pattern = "^[0-2][0-9]:[0-5][0-9]$")]
     pub end_time: Option<String>,
@@ -127,6 +161,22 @@ pub struct SeriesChangeRequest {
     #[serde(default)]
     #[schema(value_type = Option<Object>)]
     pub answers: Option<GivenAnswers>,
+    /// The new description; `null` removes it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 1500)]
+    pub description: Option<Option<String>>,
+    /// All attendees from now on. Those who are added or removed are told.
+    #[serde(default)]
+    #[schema(max_items = 50)]
+    pub attendees: Option<Vec<AttendeeRequest>>,
+    /// The weekdays from now on, `mon` to `sun`. A booking on another one moves to a new weekday of its week, or is cancelled.
+    #[serde(default)]
+    #[schema(min_items = 1, max_items = 7)]
+    pub weekdays: Option<Vec<String>>,
+    /// The last local date. Later bookings are cancelled, and those after the former end are added.
+    #[serde(default)]
+    #[schema(example = "2026-06-30", format = Date)]
+    pub until: Option<String>,
 }
 
 /// A series.
@@ -147,7 +197,13 @@ pub struct SeriesBody {
     /// When it was made.
     #[schema(format = DateTime)]
     pub created_at: String,
-    /// Its bookings as they are now, in order of time as it was made.
+    /// The title of its next booking, or else of its last.
+    pub title: Option<String>,
+    /// Likewise.
+    pub description: Option<String>,
+    /// Likewise.
+    pub attendees: Vec<AttendeeBody>,
+    /// Its bookings as they are now, in order of time as it was made; by start once a change has added some.
     pub bookings: Vec<BookingBody>,
 }
 
@@ -166,6 +222,16 @@ impl SeriesRequest {
             Some(_) => "/rrule",
             None => "/until",
         };
+        let info = NewInfo {
+            title: self.title.as_ref().and_then(|it| fields.text("/title", it)),
+            description: Added(
+                self.description
+                    .as_ref()
+                    .and_then(|it| fields.text("/description", it)),
+            ),
+            attendees: Added(Some(parse_attendees(&self.attendees)?).filter(|it| !it.is_empty())),
+            ..NewInfo::default()
+        };
         let all = desk.zip(starts_at).zip(ends_at.zip(user));
         let all = all.zip(pattern.zip(except));
         fields.finish(all.map(
@@ -177,6 +243,7 @@ impl SeriesRequest {
                 pattern,
                 except,
                 end_field,
+                info,
                 answers: self.answers.clone(),
             },
         ))
@@ -294,8 +361,18 @@ fn bound(fields: &mut Fields, pointer: &str, text: Option<&str>) -> Option<Bound
     }
 }
 
+impl SeriesDeclineRequest {
+    pub fn parse(&self) -> Result<(Range, Decision), Failure> {
+        let (from, until, reason) = (self.from.clone(), self.until.clone(), self.reason.clone());
+        Ok((
+            SeriesCancelRequest { from, until }.parse()?,
+            Decision::Decline(CancelRequest { reason }.parse()?),
+        ))
+    }
+}
+
 impl SeriesCancelRequest {
-    pub fn parse(&self) -> Result<(Option<Bound>, Option<Bound>), Failure> {
+    pub fn parse(&self) -> Result<Range, Failure> {
         let mut fields = Fields::new();
         let from = bound(&mut fields, "/from", self.from.as_deref());
         let until = bound(&mut fields, "/until", self.until.as_deref());
@@ -306,14 +383,17 @@ impl SeriesCancelRequest {
 impl SeriesChangeRequest {
     pub fn parse(&self) -> Result<SeriesEdit, Failure> {
         let mut fields = Fields::new();
-        if [&self.desk, &self.start_time, &self.end_time] == [&None; 3]
+        if [&self.desk, &self.start_time, &self.end_time, &self.until] == [&None; 4]
+            && self.description.is_none()
+            && self.attendees.is_none()
+            && self.weekdays.is_none()
             && self.title.is_none()
             && self.answers.is_none()
         {
             fields.refuse(
                 "",
                 "empty",
-                "name a desk, a start time, an end time, a title or answers",
+                "name a desk, a start time, an end time, weekdays, an end, a title, a description, attendees or answers",
             );
         }
         let mut minute = |pointer, text: Option<&str>, last| {
@@ -328,6 +408,19 @@ impl SeriesChangeRequest {
             start_minute: minute("/start_time", self.start_time.as_deref(), 24 * 60 - 1),
             end_minute: minute("/end_time", self.end_time.as_deref(), 24 * 60),
             from: bound(&mut fields, "/from", self.from.as_deref()),
+            until: self
+                .until
+                .as_ref()
+                .and_then(|it| fields.parse("/until", it)),
+            weekdays: self
+                .weekdays
+                .as_ref()
+                .and_then(|it| weekdays(&mut fields, it)),
+            attendees: self.attendees.as_deref().map(parse_attendees).transpose()?,
+            description: self
+                .description
+                .as_ref()
+                .map(|it| fields.text("/description", it.as_ref()?)),
             desk: self
                 .desk
                 .as_ref()
@@ -344,8 +437,14 @@ impl SeriesChangeRequest {
 impl SeriesBody {
     #[must_use]
     pub fn show(shown: &ShownSeries) -> Self {
-        let series = &shown.series;
+        let (series, next) = (&shown.series, shown.next().map(|it| &it.details));
+        let attendees = next.iter().flat_map(|it| &it.attendees);
         Self {
+            title: next.and_then(|it| it.title.clone()).map(String::from),
+            description: next.and_then(|it| it.description.clone()).map(String::from),
+            attendees: attendees
+                .map(|it| AttendeeBody::show(it, &shown.time_zone))
+                .collect(),
             id: series.id.to_string(),
             space: series.space.to_string(),
             desk: series.desk.to_string(),

@@ -33,7 +33,9 @@ pub struct AttendeeBody {
     pub name: Option<String>,
     /// Whether they have declined.
     pub declined: bool,
-    /// Whether the last email was within the organiser's limit. If not, only a member has got it.
+    /// `accepted` or `declined`; `null` before a reply, and again after a new time.
+    pub response: Option<String>,
+    /// Whether the invitation was within the organiser's limit, and wanted. If not, only a member has got it.
     pub emailed: bool,
     /// When they were checked in.
     #[schema(format = DateTime)]
@@ -47,6 +49,7 @@ impl AttendeeBody {
             email: attendee.person.email.clone().map(String::from),
             name: attendee.person.name.clone().map(String::from),
             declined: !attendee.is_invited(),
+            response: attendee.response().map(|it| it.name().to_owned()),
             emailed: attendee.emailed && !attendee.missed_change,
             arrived_at: attendee.arrived_at.map(|at| show_instant(at, zone)),
         }

@@ -1,5 +1,6 @@
 //! Request and response bodies of meetings.
 
+pub mod attendance;
 pub mod attendee;
 pub mod device;
 pub mod question;

@@ -70,6 +70,7 @@ impl RoomRequest {
         );
         let request = || {
             Some(NewRequest {
+                language: None,
                 desk: desk?,
                 starts_at: starts_at?,
                 ends_at,

@@ -56,6 +56,10 @@ pub struct SpaceChange {
     /// The space's visibility.
     #[serde(default)]
     pub visibility: Option<VisibilityBody>,
+    /// The street address, which invitations name; `null` removes it.
+    #[serde(default, deserialize_with = "super::given")]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 200)]
+    pub address: Option<Option<String>>,
 }
 
 #[derive(Debug)]
@@ -71,6 +75,7 @@ pub struct Change {
     kept_rules: Vec<Setting>,
     open: Option<bool>,
     visibility: Option<VisibilityBody>,
+    address: Option<Added<9, mesto_booking::text::StreetAddress>>,
 }
 
 impl SpaceChange {
@@ -103,6 +108,10 @@ impl SpaceChange {
             kept_rules: self.rules.iter().flat_map(RulesBody::left_out).collect(),
             open: self.open,
             visibility: self.visibility,
+            address: self
+                .address
+                .as_ref()
+                .map(|it| Added(it.as_ref().and_then(|it| fields.text("/address", it)))),
         };
         fields.finish(Some(change))
     }
@@ -117,6 +126,7 @@ impl SpaceChange {
             && self.rules.is_none()
             && self.open.is_none()
             && self.visibility.is_none()
+            && self.address.is_none()
     }
 }
 
@@ -137,6 +147,7 @@ impl Change {
             opening_hours: self.opening_hours.clone().unwrap_or(details.opening_hours),
             closures: self.closures.clone().unwrap_or(details.closures),
             rules,
+            address: self.address.clone().unwrap_or(details.address),
             open: self.open.unwrap_or(details.open),
             visibility: self
                 .visibility

@@ -67,6 +67,14 @@ pub struct SpaceDocument {
     )]
     #[schema(value_type = VisibilityBody, required = false)]
     pub visibility: Option<VisibilityBody>,
+    /// The street address, which invitations name; `null` removes it.
+    #[serde(
+        default,
+        deserialize_with = "given",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[schema(value_type = Option<String>, min_length = 1, max_length = 200)]
+    pub address: Option<Option<String>>,
     /// The space's halls. Halls are matched by name and desks by label: existing ones are updated, new ones are created, and
     /// omitted ones stay unchanged.
     #[serde(default)]
@@ -142,6 +150,7 @@ impl SpaceDocument {
             (Setting::Rules, self.rules.is_some()),
             (Setting::Open, self.open.is_some()),
             (Setting::Visibility, self.visibility.is_some()),
+            (Setting::Address, self.address.is_some()),
         ];
         let left_out = given.into_iter().filter(|(_, is_given)| !is_given);
         left_out
@@ -156,7 +165,13 @@ impl SpaceDocument {
         let time_zone = parse_time_zone(fields, &self.time_zone);
         let opening_hours = parse_hours(fields, "/opening_hours", &self.opening_hours);
         let closures = parse_closures(fields, "/closures", self.closures.as_deref().unwrap_or(&[]));
+        let address = self
+            .address
+            .iter()
+            .flatten()
+            .find_map(|it| fields.text("/address", it));
         let details = SpaceDetails {
+            address: mesto_booking::format::Added(address),
             slug: slug?,
             name: name?,
             time_zone: time_zone?,

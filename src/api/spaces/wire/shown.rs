@@ -37,6 +37,9 @@ pub struct SpaceSummary {
     pub open: bool,
     /// The space's visibility.
     pub visibility: VisibilityBody,
+    /// Its street address; left out without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub address: Option<String>,
     /// Present and `true` if it is archived; only administrators see such a space.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
@@ -112,6 +115,7 @@ impl SpaceSummary {
             slot_minutes: space.details.slot_minutes,
             open: space.details.open,
             visibility: VisibilityBody::show(&space.details),
+            address: space.details.address.0.clone().map(String::from),
             archived: space.is_archived(),
         }
     }

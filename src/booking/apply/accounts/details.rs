@@ -86,6 +86,7 @@ impl Entry<'_> {
         self.remove_credentials(user);
         self.drop_api_tokens_of(user);
         self.drop_feed(user);
+        self.drop_room_feeds(user, |_| true);
         self.forget_identities_of(user);
         keys::INVITED.remove(self.store, user);
     }

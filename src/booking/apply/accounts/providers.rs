@@ -136,6 +136,7 @@ impl Entry<'_> {
             if query::have_tokens_lapsed(self.store, self.now(), user) {
                 self.drop_api_tokens_of(user);
                 self.drop_feed(user);
+                self.drop_room_feeds(user, |_| true);
             }
             self.forget_identities_of(user);
             self.note(Identity::Unlinked { user });

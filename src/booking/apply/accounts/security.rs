@@ -71,6 +71,7 @@ impl Entry<'_> {
         if feed.is_some_and(|it| ends(effects.feed, it.created_at)) {
             self.drop_feed(user);
         }
+        self.drop_room_feeds(user, |it| ends(effects.feed, it.feed.created_at));
     }
 
     /// Whether the account was registered with an invitation that gave a role. Its maker chose the person, so the second factor

@@ -286,6 +286,7 @@ impl Entry<'_> {
         keys::SECOND_FACTOR.delete(self.store, user.id);
         self.drop_sessions_of(user.id, None);
         self.forget_feed(user.id);
+        self.drop_room_feeds(user.id, |_| true);
         self.forget_identities_of(user.id);
         self.drop_api_tokens_of(user.id);
         self.withdraw_access_made_by(user.id);

@@ -74,7 +74,11 @@ impl Entry<'_> {
         if booking.is_pending() {
             booking.approval = Added(Some(ending));
         }
-        if reason.is_some() && self.keeps_info(&booking) {
+        booking.approved_as = Added(None);
+        // The reason for declining a change is not that of the cancellation.
+        let may_have_reason =
+            || booking.info.0.is_some() && crate::format::remembers_approvals(self.stamp.format);
+        if (reason.is_some() || may_have_reason()) && self.keeps_info(&booking) {
             let mut info = keys::booking_info::get(self.store, &booking);
             (info.reason, booking.info) = (reason, Added(Some(())));
             keys::booking_info::put(self.store, &booking, &info);

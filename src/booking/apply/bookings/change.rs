@@ -1,4 +1,4 @@
-//! Changing a booking: its place, its title, its answers and its attendees.
+//! Changing a booking: its place, its texts, its answers and its attendees.
 
 use crate::{
     apply::{Entry, check_version},
@@ -23,7 +23,7 @@ use crate::{
     },
     query,
     reply::{Outcome, Refusal},
-    text::Title,
+    text::{Description, Title},
 };
 
 /// How long after its check-in a booking may come to start, and keep that check-in.
@@ -50,6 +50,8 @@ pub(in crate::apply) struct Destination {
 pub(in crate::apply) struct Details {
     pub(in crate::apply) answers: Option<Vec<Answer>>,
     pub(in crate::apply) attendees: Option<Vec<Person>>,
+    /// `Some(None)` removes the description.
+    pub(in crate::apply) description: Option<Option<Description>>,
 }
 
 impl From<MoveTo> for Destination {
@@ -83,12 +85,29 @@ impl Entry<'_> {
     fn edit_booking(&mut self, id: BookingId, patch: Patch) -> Result<Booking, Refusal> {
         let old = own_booking(self.store, self.actor, id)?;
         check_version(patch.expected_version, old.version)?;
+        let has_attendees = patch
+            .details
+            .as_ref()
+            .is_some_and(|it| it.attendees.is_some());
         let details_of = |entry: &Self, booking: &Booking| {
-            let answers = keys::booking_info::get(entry.store, booking).answers;
-            (answers, query::attendees(entry.store, booking))
+            let BookingInfo {
+                answers,
+                description,
+                ..
+            } = keys::booking_info::get(entry.store, booking);
+            // Before format 9, an email about the move counts as a change of the attendees.
+            let compares = has_attendees || !format::has_invitations(entry.stamp.format);
+            (
+                answers,
+                description,
+                compares.then(|| query::attendees(entry.store, booking)),
+            )
         };
         let before = details_of(self, &old);
-        if let Some(Details { answers, attendees }) = &patch.details {
+        if let Some(Details {
+            answers, attendees, ..
+        }) = &patch.details
+        {
             check_answers(answers.as_deref())?;
             // Those who leave go first and those who join come last, so that a smaller room fits and nobody gets two emails.
             if let Some(people) = attendees {
@@ -112,19 +131,35 @@ impl Entry<'_> {
             keys::booking_info::get(self.store, &booking),
         );
         booking.info = Added(Some(()));
-        if let Some(title) = patch.title.filter(|it| *it != info.title) {
+        let description = patch.details.as_ref().and_then(|it| it.description.clone());
+        let description = description.filter(|it| *it != info.description);
+        let title = patch.title.filter(|it| *it != info.title);
+        let has_new_text = title.is_some() || description.is_some();
+        if let Some(title) = title {
             keys::booking_info::put(self.store, &booking, &BookingInfo { title, ..info });
             self.commit(&mut booking);
             self.record(booking.space, EventKind::TitleChanged { booking: id });
-            if !has_moved {
-                self.email_title(&booking);
-            }
         }
-        if let Some(Details { answers, attendees }) = patch.details {
+        if let Some(description) = description {
+            let info = keys::booking_info::get(self.store, &booking);
+            keys::booking_info::put(
+                self.store,
+                &booking,
+                &BookingInfo {
+                    description,
+                    ..info
+                },
+            );
+        }
+        if has_new_text && !has_moved {
+            self.email_new_text(&booking);
+        }
+        if let Some(Details {
+            answers, attendees, ..
+        }) = patch.details
+        {
             if let Some(answers) = answers {
-                let mut info = keys::booking_info::get(self.store, &booking);
-                info.answers = Added(Some(answers).filter(|it| !it.is_empty()));
-                keys::booking_info::put(self.store, &booking, &info);
+                self.set_answers(&booking, answers);
             }
             if let Some(people) = attendees {
                 self.add_attendees(&booking, people)?;
@@ -137,6 +172,24 @@ impl Entry<'_> {
         Ok(self.stored_booking(id))
     }
 
+    /// Staff are told if its user changes the answers of an approved booking.
+    fn set_answers(&mut self, booking: &Booking, answers: Vec<Answer>) {
+        let mut info = keys::booking_info::get(self.store, booking);
+        let old = info.answers.0.take().unwrap_or_default();
+        let was_approved =
+            booking.approval.0 == Some(Approval::Approved) || booking.approved_as.0.is_some();
+        if was_approved && old != answers && format::remembers_approvals(self.stamp.format) {
+            let is_by_staff = self.require_staff_of(booking.space).is_ok();
+            let approved = info.approved_answers.take().unwrap_or(old);
+            info.approved_answers = Some(approved).filter(|it| *it != answers && !is_by_staff);
+            if !booking.is_pending() && !is_by_staff {
+                self.new_answers.push(booking.id);
+            }
+        }
+        info.answers = Added(Some(answers).filter(|it| !it.is_empty()));
+        keys::booking_info::put(self.store, booking, &info);
+    }
+
     fn move_booking(
         &mut self,
         id: BookingId,
@@ -146,6 +199,14 @@ impl Entry<'_> {
         check_coherent(&to.placement)?;
         let old = own_booking(self.store, self.actor, id)?;
         let (desk, interval) = (to.desk.unwrap_or(old.desk), to.placement.interval);
+        if let Some(approved) = old
+            .as_approved()
+            .filter(|it| (it.desk, it.interval) == (desk, interval))
+        {
+            check_version(expected_version, old.version)?;
+            self.record(old.space, EventKind::Approved { booking: id });
+            return Ok(self.return_to(approved, None));
+        }
         let admission = Admission::of_move(self.view(), self.actor, old.clone(), desk, interval)?;
         check_version(expected_version, old.version)?;
         if to.placed_from.is_some_and(|version| version != old.version) {
@@ -191,14 +252,7 @@ impl Entry<'_> {
             }
             self.begin_review(old.space);
         }
-        if admitted.needs_approval && !old.is_pending() {
-            new.approval = Added(Some(Approval::PendingAgain));
-            (new.checked_in_at, new.check_in) = (None, admitted.check_in);
-        } else if !admitted.needs_approval && !only_shrinks && !self.authority()?.manages(old.space)
-        {
-            // It has left the desks that need approval.
-            new.approval = Added(None);
-        }
+        self.follow_approval(&old, &mut new, &admitted)?;
         if old.is_running(self.now()) {
             return Ok(self.change_running(&old, new));
         }
@@ -207,6 +261,40 @@ impl Entry<'_> {
         }
         self.commit(&mut new);
         Ok(new)
+    }
+
+    /// Gives a booking that moves its approval, and keeps the approved place if the move must wait.
+    fn follow_approval(
+        &mut self,
+        old: &Booking,
+        new: &mut Booking,
+        admitted: &Admitted,
+    ) -> Result<(), Refusal> {
+        let remembers = format::remembers_approvals(self.stamp.format);
+        let is_within = |it: &Booking| only_shrinks(it, new.desk, new.interval);
+        if let Some(approved) = old.as_approved().filter(is_within) {
+            (new.approval, new.approved_as) = (approved.approval, Added(None));
+        } else if admitted.needs_approval && !old.is_pending() {
+            new.approval = Added(Some(Approval::PendingAgain));
+            new.approved_as =
+                Added((remembers && old.hold.is_none()).then(|| Box::new(old.into())));
+            (new.checked_in_at, new.check_in) = (None, admitted.check_in);
+        } else if !admitted.needs_approval
+            && !is_within(old)
+            && !self.authority()?.manages(old.space)
+        {
+            // It has left the desks that need approval.
+            (new.approval, new.approved_as) = (Added(None), Added(None));
+        }
+        if remembers && old.is_pending() && !new.is_pending() {
+            self.record(old.space, EventKind::Approved { booking: old.id });
+        }
+        let mut info = keys::booking_info::get(self.store, old);
+        // It was the reason for declining an earlier change.
+        if remembers && info.reason.take().is_some() {
+            keys::booking_info::put(self.store, old, &info);
+        }
+        Ok(())
     }
 
     fn keep_check_in(&self, old: &Booking, new: &mut Booking) {

@@ -47,6 +47,7 @@ impl Entry<'_> {
         self.totals().bookings += 1;
         if has_event {
             self.record_booked(booking);
+            self.email_user_of_series(booking, Topic::Booked);
         }
     }
 
@@ -59,7 +60,13 @@ impl Entry<'_> {
     pub(super) fn commit_over(&mut self, old: &Booking, new: &mut Booking) {
         let transition = Transition::between(old, new);
         match transition {
-            Transition::Stays => self.update_deadlines(old, new),
+            Transition::Stays => {
+                self.update_deadlines(old, new);
+                if old.approved_as != new.approved_as {
+                    self.release_approved_time(old);
+                    self.reserve_approved_time(new);
+                }
+            }
             Transition::Moves => {
                 self.vacate(old);
                 self.occupy(new);
@@ -183,6 +190,15 @@ impl Entry<'_> {
                 Topic::Booked
             }
         };
+        if topic != Topic::NoShow {
+            self.email_user_of_series(new, topic);
+        }
+        if transition == Transition::Moves
+            && old.interval != new.interval
+            && !old.is_running(self.now())
+        {
+            self.ask_again(new);
+        }
         if topic != Topic::NoShow || format::keeps_guests_informed(self.stamp.format) {
             self.notify_invitees(new, topic);
         }
@@ -205,7 +221,7 @@ impl Entry<'_> {
             self.stop_awaiting_check_in(old);
             self.await_check_in(new);
         }
-        if old.is_pending() != new.is_pending() {
+        if old.is_pending() != new.is_pending() || old.approved_as != new.approved_as {
             self.stop_awaiting_decision(old);
             self.await_decision(new);
         }
@@ -214,6 +230,7 @@ impl Entry<'_> {
     fn occupy(&mut self, booking: &Booking) {
         keys::desk_sheet::insert(self.store, booking.space, booking.desk, taken(booking));
         self.add_to_user(booking);
+        self.reserve_approved_time(booking);
         self.await_check_in(booking);
         self.schedule_reminder(booking);
         self.await_decision(booking);
@@ -222,6 +239,7 @@ impl Entry<'_> {
     fn vacate(&mut self, booking: &Booking) {
         keys::desk_sheet::remove(self.store, booking.space, booking.desk, taken(booking));
         self.remove_from_user(booking);
+        self.release_approved_time(booking);
         self.stop_awaiting_check_in(booking);
         self.cancel_reminder(booking);
         self.stop_awaiting_decision(booking);
@@ -268,5 +286,6 @@ fn stay(booking: &Booking) -> Stay {
         booking: booking.id,
         space: booking.space,
         zone: booking.zone,
+        is_reserved: false,
     }
 }

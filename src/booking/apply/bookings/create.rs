@@ -30,6 +30,9 @@ use crate::{
 pub(in crate::apply) struct Draft {
     pub(in crate::apply) group: Option<GroupId>,
     pub(in crate::apply) series: Option<SeriesId>,
+    /// See [`Booking::recurring_event`].
+    pub(in crate::apply) is_recurring: bool,
+    pub(in crate::apply) language: Option<crate::settings::Language>,
     pub(in crate::apply) hold: Option<Hold>,
     pub(in crate::apply) info: Option<NewInfo>,
     pub(in crate::apply) request_token: Option<TokenHash>,
@@ -82,12 +85,20 @@ impl Entry<'_> {
         }
         let admitted = admission.admit(desk, placement)?;
         if let Some(info) = &info {
-            let attendees = info.attendees.0.as_deref().unwrap_or_default();
-            check_answers(info.answers.0.as_deref())?;
-            check_people(attendees)?;
-            check_capacity(self.store, desk, attendees.len())?;
+            self.check_info(&admitted, info)?;
         }
         Ok(self.create(&admitted, Draft::with(info)))
+    }
+
+    pub(in crate::apply) fn check_info(
+        &self,
+        admitted: &Admitted,
+        info: &NewInfo,
+    ) -> Result<(), Refusal> {
+        let people = info.attendees.0.as_deref().unwrap_or_default();
+        check_answers(info.answers.0.as_deref())?;
+        check_people(people)?;
+        check_capacity(self.view(), admitted.desk.id, admitted.user, people)
     }
 
     /// Makes a booking, and charges it.
@@ -133,6 +144,8 @@ impl Entry<'_> {
             approval: Added(admitted.needs_approval.then_some(Approval::Pending)),
             unavailable: Added(None),
             waived_minutes: Added(None),
+            approved_as: Added(None),
+            is_recurring: Added(draft.is_recurring.then_some(())),
         };
         self.commit_new(&booking, !policy.is_history);
         self.note_request(&booking);
@@ -147,6 +160,7 @@ impl Entry<'_> {
             guest,
             answers,
             attendees,
+            description,
         }) = draft.info
         else {
             self.record_customer(&booking);
@@ -155,10 +169,11 @@ impl Entry<'_> {
         let info = BookingInfo {
             title,
             guest: guest.map(|guest| self.admit_guest(&booking, guest, policy.emails_guest)),
-            reason: None,
             answers,
             request_token: Added(draft.request_token),
-            waiver_reason: Added(None),
+            description: description.0,
+            language: Added(draft.language),
+            ..BookingInfo::default()
         };
         keys::booking_info::put(self.store, &booking, &info);
         self.record_customer(&booking);

@@ -107,6 +107,7 @@ impl Entry<'_> {
                 booking: booking.id,
             },
         );
+        self.email_user_of_series(&booking, Topic::Changed);
         self.notify_invitees(&booking, Topic::Changed);
     }
 }

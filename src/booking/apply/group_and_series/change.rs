@@ -1,13 +1,23 @@
 //! Changing the upcoming bookings of a series, all or none.
-//! Each is changed as a single one is, and every conflict is reported.
+//! Each is changed, cancelled or added as a single one is, and every conflict is reported.
 
-use super::limit_reasons;
+use super::{Part, limit_reasons};
 use crate::{
     apply::{
         Entry,
-        bookings::{Details, Patch},
+        bookings::{Details, Draft, Patch},
+        full,
     },
-    bookings::group_and_series::{Conflict, SeriesChange},
+    authorization::account_to_seat,
+    bookings::{
+        group_and_series::{Conflict, MAX_SERIES_BOOKINGS, NewDates, Series, SeriesChange},
+        info::NewInfo,
+    },
+    format::Added,
+    ids::BookingId,
+    keys,
+    meetings::attendee::Attendance,
+    query,
     reply::{Outcome, Refusal},
 };
 
@@ -16,46 +26,137 @@ impl Entry<'_> {
         &mut self,
         change: &SeriesChange,
     ) -> Result<Outcome, Refusal> {
-        let (series, authority) = (self.own_series(change.series)?, self.authority()?);
-        let bookings = series.bookings().map(|id| self.stored_booking(id));
-        let reached = bookings
-            .filter(|it| {
-                authority.covers_booking(it) && SeriesChange::reaches(it, change.from, self.now())
-            })
-            .map(|it| (it.id, it.version));
+        let (mut series, authority) = (self.own_series(change.series)?, self.authority()?);
+        let mut reached = Vec::from_iter(series.bookings().map(|id| self.stored_booking(id)));
+        series.sort(&mut reached);
+        reached.retain(|it| {
+            authority.covers_booking(it) && SeriesChange::reaches(it, change.from, self.now())
+        });
+        let reached = reached.iter().map(|it| (it.id, it.version));
         if !reached.eq(change.moves.iter().map(|(id, to)| (*id, to.placed_from))) {
             return Err(self.stale_schedule(series.space));
         }
-        self.atomically(|entry| entry.change_occurrences(change))?;
-        let bookings = series
-            .bookings()
-            .map(|id| self.stored_booking(id))
-            .collect();
-        Ok(Outcome::Series { series, bookings })
+        self.atomically(|entry| {
+            let mut conflicts = entry.change_occurrences(change)?;
+            if let Some(dates) = &change.dates.0 {
+                let added = entry.add_occurrences(&mut series, dates)?.into_iter();
+                let offset = u16::try_from(change.moves.len()).expect("a series is small");
+                conflicts.extend(added.map(|it| Conflict {
+                    part: it.part + offset,
+                    ..it
+                }));
+            }
+            limit_reasons(&mut conflicts);
+            conflicts
+                .is_empty()
+                .then_some(())
+                .ok_or(Refusal::Conflicts(conflicts))
+        })?;
+        Ok(self.series_outcome(series))
     }
 
-    fn change_occurrences(&mut self, change: &SeriesChange) -> Result<(), Refusal> {
-        let (mut conflicts, mut answers) = (Vec::new(), change.answers.0.iter().flatten());
-        for ((id, to), part) in change.moves.iter().zip(0u16..) {
+    fn change_occurrences(&mut self, change: &SeriesChange) -> Result<Vec<Conflict>, Refusal> {
+        let dropped = change.dates.0.as_ref().map_or(&[][..], |it| &it.dropped);
+        let mut all = Vec::from_iter(change.moves.iter().zip(0u16..));
+        // The dates that go come first, so that the others can use their allowance.
+        all.sort_by_key(|((id, _), _)| !dropped.contains(id));
+        let mut conflicts = Vec::new();
+        for ((id, to), part) in all {
+            let answers = change
+                .answers
+                .0
+                .as_ref()
+                .and_then(|it| it.get(usize::from(part)));
+            let details = Details {
+                answers: answers.cloned(),
+                attendees: change.attendees.0.clone(),
+                description: change.description.0.clone(),
+            };
+            let has_details =
+                answers.is_some() || details.attendees.is_some() || details.description.is_some();
             let patch = Patch {
                 to: Some((*to).into()),
                 title: change.title.clone(),
-                details: answers.next().cloned().map(|answers| Details {
-                    answers: Some(answers),
-                    attendees: None,
-                }),
+                details: has_details.then_some(details),
                 expected_version: None,
             };
-            match self.change_booking(*id, patch) {
-                Ok(_) => self.settle_marked(),
+            let changed = if dropped.contains(id) {
+                self.drop_occurrence(*id)
+            } else {
+                self.change_booking(*id, patch).map(drop)
+            };
+            match changed {
+                Ok(()) => self.settle_marked(),
                 Err(refusal) if refusal.is_transient() => return Err(refusal),
                 Err(refusal) => conflicts.push(Conflict { part, refusal }),
             }
         }
-        if conflicts.is_empty() {
-            return Ok(());
+        conflicts.sort_by_key(|it| it.part);
+        Ok(conflicts)
+    }
+
+    fn drop_occurrence(&mut self, id: BookingId) -> Result<(), Refusal> {
+        let booking = self.stored_booking(id);
+        self.may_cancel(self.authority()?, &booking)?;
+        self.cancel(booking);
+        Ok(())
+    }
+
+    /// Books the new dates, and stores the series with its new rule.
+    fn add_occurrences(
+        &mut self,
+        series: &mut Series,
+        dates: &NewDates,
+    ) -> Result<Vec<Conflict>, Refusal> {
+        if series.bookings().count() + dates.added.len() > MAX_SERIES_BOOKINGS {
+            return Err(full(MAX_SERIES_BOOKINGS));
         }
-        limit_reasons(&mut conflicts);
-        Err(Refusal::Conflicts(conflicts))
+        let template = series.bookings().find(|it| *it == dates.template);
+        let template = self.stored_booking(template.ok_or(Refusal::BadCommand)?);
+        series.rule = dates.rule;
+        if !dates.added.is_empty() {
+            account_to_seat(self.store, self.actor, Some(series.user), template.desk)?;
+            if !self.authority()?.covers_booking(&template) {
+                return Err(Refusal::Forbidden);
+            }
+            let (info, mut listed) = (
+                keys::booking_info::get(self.store, &template),
+                query::attendees(self.store, &template),
+            );
+            listed.retain(|it| it.state != Attendance::Removed);
+            let people = Vec::from_iter(listed.into_iter().map(|it| it.person));
+            let info = NewInfo {
+                title: info.title,
+                guest: None,
+                answers: info.answers,
+                attendees: Added(Some(people).filter(|it| !it.is_empty())),
+                description: Added(info.description),
+            };
+            let people = info.attendees.0.iter().flatten();
+            super::check_capacity(self.view(), template.desk, series.user, people)?;
+            let draft = Draft {
+                series: Some(series.id),
+                is_recurring: template.recurring_event().is_some(),
+                ..Draft::with(Some(info).filter(|it| *it != NewInfo::default()))
+            };
+            let part = |placement| Part {
+                user: Ok(series.user),
+                desk: template.desk,
+                placement,
+                is_discreet: false,
+            };
+            let parts = Vec::from_iter(dates.added.iter().map(part));
+            match self.book_parts(template.space, &parts, &draft) {
+                Ok(booked) => series
+                    .added
+                    .0
+                    .get_or_insert_default()
+                    .extend(booked.iter().map(|it| it.booking.id)),
+                Err(Refusal::Conflicts(conflicts)) => return Ok(conflicts),
+                Err(refusal) => return Err(refusal),
+            }
+        }
+        keys::SERIES.save(self.store, series);
+        Ok(Vec::new())
     }
 }

@@ -4,16 +4,17 @@ use crate::{
     apply::{Entry, check_version},
     authorization::own_booking,
     bookings::booking::Booking,
-    format::Added,
-    ids::BookingId,
+    format::{self, Added},
+    ids::{BookingId, SeriesId},
     keys::{
         self,
         timer::{Timer, TimerKind},
     },
     ledger::EventKind,
     mail::Topic,
-    meetings::approval::Approval,
-    reply::{Outcome, Refusal},
+    meetings::{Dates, Decision, approval::Approval},
+    query,
+    reply::{Kind, Outcome, Refusal},
     text::Notice,
 };
 
@@ -28,9 +29,14 @@ impl Entry<'_> {
             return Ok(Outcome::Booking(booking));
         }
         check_pending(&booking, expected_version)?;
-        booking.approval = Added(Some(Approval::Approved));
+        (booking.approval, booking.approved_as) = (Added(Some(Approval::Approved)), Added(None));
+        let mut info = keys::booking_info::get(self.store, &booking);
+        if info.approved_answers.take().is_some() {
+            keys::booking_info::put(self.store, &booking, &info);
+        }
         self.commit(&mut booking);
         self.record(booking.space, EventKind::Approved { booking: id });
+        self.email_user_of_series(&booking, Topic::Booked);
         self.notify_invitees(&booking, Topic::Booked);
         Ok(Outcome::Booking(booking))
     }
@@ -46,12 +52,74 @@ impl Entry<'_> {
             return Ok(Outcome::Booking(booking));
         }
         check_pending(&booking, expected_version)?;
-        self.record(booking.space, EventKind::Declined { booking: id });
-        Ok(Outcome::Booking(self.cancel_as(
+        Ok(Outcome::Booking(self.end_request(
             booking,
             Approval::Declined,
             reason,
         )))
+    }
+
+    /// Cancels a request, or takes a waiting change back.
+    fn end_request(
+        &mut self,
+        booking: Booking,
+        ending: Approval,
+        reason: Option<Notice>,
+    ) -> Booking {
+        self.record(
+            booking.space,
+            EventKind::Declined {
+                booking: booking.id,
+            },
+        );
+        match booking.as_approved() {
+            Some(approved) => self.return_to(approved, reason),
+            None => self.cancel_as(booking, ending, reason),
+        }
+    }
+
+    pub(super) fn decide_series(
+        &mut self,
+        id: SeriesId,
+        dates: &Dates,
+        decision: &Decision,
+    ) -> Result<Outcome, Refusal> {
+        let authority = self.authority()?;
+        let (series, mut chosen) =
+            query::series(self.store, id).ok_or(Refusal::NotFound(Kind::Series))?;
+        chosen.retain(|it| authority.manages(it.space));
+        if chosen.is_empty() {
+            return Err(if authority.covers(series.user) {
+                Refusal::Forbidden
+            } else {
+                Refusal::NotFound(Kind::Series)
+            });
+        }
+        chosen.retain(|it| match dates {
+            Dates::Between(first, last) => (*first..=*last).contains(&it.interval.starts()),
+            Dates::Seen(seen) => seen.contains(&(it.id, it.version)),
+        });
+        let wanted = if *decision == Decision::Approve {
+            Approval::Approved
+        } else {
+            Approval::Declined
+        };
+        if !chosen
+            .iter()
+            .any(|it| it.is_pending() || it.approval.0 == Some(wanted))
+        {
+            return Err(Refusal::NotPending);
+        }
+        chosen.retain(Booking::is_pending);
+        for booking in chosen {
+            match decision {
+                Decision::Approve => drop(self.approve(booking.id, None)),
+                Decision::Decline(reason) => {
+                    drop(self.end_request(booking, wanted, reason.clone()))
+                }
+            }
+        }
+        Ok(self.series_outcome(series))
     }
 
     fn booking_to_decide(&self, id: BookingId) -> Result<Booking, Refusal> {
@@ -63,13 +131,7 @@ impl Entry<'_> {
     /// Unlike a hold, a request also expires if the cluster was down.
     pub(in crate::apply) fn expire_request(&mut self, timer: Timer) {
         let booking = self.stored_booking(BookingId::from_number(timer.id));
-        self.record(
-            booking.space,
-            EventKind::Declined {
-                booking: booking.id,
-            },
-        );
-        self.cancel_as(booking, Approval::Expired, None);
+        self.end_request(booking, Approval::Expired, None);
     }
 
     /// The approval of a cancelled booking that is restored. Undo by staff does not approve a request that can still be decided.
@@ -78,6 +140,11 @@ impl Entry<'_> {
         old: &Booking,
         needs_approval: bool,
     ) -> Result<Option<Approval>, Refusal> {
+        if old.approval.0 == Some(Approval::Approved)
+            && format::remembers_approvals(self.stamp.format)
+        {
+            return Ok(old.approval.0);
+        }
         if !self.authority()?.manages(old.space) {
             return Ok(needs_approval.then_some(Approval::Pending));
         }
@@ -119,7 +186,7 @@ fn check_pending(booking: &Booking, expected_version: Option<u32>) -> Result<(),
 
 fn expiry(booking: &Booking) -> Timer {
     Timer {
-        due: booking.interval.starts(),
+        due: booking.first_start(),
         kind: TimerKind::RequestExpires,
         id: booking.id.number(),
     }

@@ -150,8 +150,34 @@ impl Entry<'_> {
     pub(in crate::apply) fn expire_attendees(&mut self, timer: Timer) {
         let booking = self.stored_booking(BookingId::from_number(timer.id));
         let attendees = keys::ATTENDEE.all_of(self.store, booking.id);
-        if !attendees.is_empty() && self.has_expired(over_at(&booking), timer) {
-            self.erase_attendees(&booking);
+        if attendees.is_empty() || !self.has_expired(over_at(&booking), timer) {
+            return;
+        }
+        // Whoever is invited to a recurring event's last date keeps the past ones, which each update sends to their calendar again.
+        let series = booking
+            .recurring_event()
+            .and_then(|id| query::series(self.store, id));
+        let dates = series
+            .into_iter()
+            .flat_map(|(_, dates)| dates)
+            .filter(Booking::is_active);
+        let last = dates
+            .max_by_key(|it| it.interval.ends())
+            .filter(|it| it.interval.ends() > self.now() && booking.is_active());
+        for attendee in attendees {
+            let later = last
+                .as_ref()
+                .and_then(|it| keys::ATTENDEE.get(self.store, (it.id, attendee.number)));
+            if !later.is_some_and(|it| it.is_invited()) {
+                keys::ATTENDEE.delete(self.store, (booking.id, attendee.number));
+                self.unindex_attendee(booking.id, &attendee);
+            }
+        }
+        if last.is_some() {
+            self.arm(Timer {
+                due: self.now().plus_ms(DAY_MS),
+                ..timer
+            });
         }
     }
 

@@ -3,17 +3,15 @@
 use crate::{
     accounts::unproven::is_stranger,
     apply::{Entry, full},
-    authorization::own_booking,
-    bookings::{booking::Booking, judge::guests::check_capacity},
+    bookings::{booking::Booking, judge::guests::check_room_for},
     command::Actor,
     format::{self, Added},
-    ids::BookingId,
     keys,
     ledger::EventKind,
     mail::Topic,
     meetings::attendee::{Attendance, Attendee, MAX_ATTENDEES_EVER, Person},
     query,
-    reply::{Kind, Outcome, Refusal},
+    reply::Refusal,
 };
 
 impl Entry<'_> {
@@ -28,7 +26,7 @@ impl Entry<'_> {
                 let is_remembered = attendee.state == Attendance::Declined
                     && format::keeps_invitations_with_addresses(self.stamp.format);
                 attendee.had_declined = Added(is_remembered.then_some(()));
-                attendee.state = Attendance::Removed;
+                (attendee.state, attendee.accepted) = (Attendance::Removed, Added(None));
                 self.save_attendee(booking, &attendee);
             }
         }
@@ -55,7 +53,7 @@ impl Entry<'_> {
             {
                 Err(Refusal::EmailUnverified)
             }
-            now => check_capacity(self.store, booking.desk, now),
+            _ => check_room_for(self.view(), booking.desk, booking),
         }
     }
 
@@ -65,7 +63,7 @@ impl Entry<'_> {
             return;
         }
         let listed = query::attendees(self.store, booking);
-        let mut next = listed.last().map_or(0, |it| it.number + 1);
+        let mut next = listed.last().map_or(0, |it| it.number.wrapping_add(1));
         for person in people {
             let old = listed.iter().find(|it| it.person.is(&person));
             let is_listed = |it: &&Attendee| it.state != Attendance::Removed;
@@ -75,14 +73,14 @@ impl Entry<'_> {
                 } else {
                     Attendance::Declined
                 };
-                self.save_attendee(
-                    booking,
-                    &Attendee {
-                        person,
-                        state,
-                        ..old.clone()
-                    },
-                );
+                let new = Attendee {
+                    person,
+                    state,
+                    ..old.clone()
+                };
+                if new != *old || !format::has_invitations(self.stamp.format) {
+                    self.save_attendee(booking, &new);
+                }
                 continue;
             }
             let account = person
@@ -90,17 +88,24 @@ impl Entry<'_> {
                 .as_ref()
                 .and_then(|it| query::user_by_email(self.store, it));
             let account = account.filter(|it| it.is_active() && !is_stranger(self.store, it));
+            let in_series = booking
+                .recurring_event()
+                .map(|id| self.listed_in_series(id, &person));
             let mut attendee = Attendee {
-                number: old.map_or(next, |it| it.number),
+                number: old
+                    .map(|it| it.number)
+                    .or(in_series.as_ref().map(|it| it.number))
+                    .unwrap_or(next),
                 person,
                 user: account.map(|it| it.id),
                 state: Attendance::Invited,
-                emailed: false,
+                emailed: in_series.is_some_and(|it| it.emailed),
                 missed_change: false,
                 arrived_at: None,
                 had_declined: Added(None),
+                accepted: Added(None),
             };
-            next += u16::from(old.is_none());
+            next = next.wrapping_add(old.is_none().into());
             if let Some(old) = old {
                 self.unindex_attendee(booking.id, old);
             }
@@ -126,16 +131,26 @@ impl Entry<'_> {
             Topic::Cancelled
         };
         for mut attendee in attendees.into_iter().filter(Attendee::is_invited) {
+            let before = (attendee.emailed, attendee.missed_change);
             self.email_attendee(booking, &mut attendee, topic);
-            self.save_attendee(booking, &attendee);
+            if before != (attendee.emailed, attendee.missed_change)
+                || !format::has_invitations(self.stamp.format)
+            {
+                self.save_attendee(booking, &attendee);
+            }
         }
     }
 
     /// The limits of guests apply to every address alike, but hold back only the emails to outsiders. The caller saves the attendee.
-    fn email_attendee(&mut self, booking: &Booking, attendee: &mut Attendee, topic: Topic) {
-        if attendee.person.email.is_none() {
+    pub(super) fn email_attendee(
+        &mut self,
+        booking: &Booking,
+        attendee: &mut Attendee,
+        topic: Topic,
+    ) {
+        let Some(address) = &attendee.person.email else {
             return;
-        }
+        };
         // An invitation that the limit held back is tried again with each change.
         let is_first = topic == Topic::Booked || topic == Topic::Changed && !attendee.emailed;
         let topic = if is_first && attendee.user.is_none() {
@@ -144,7 +159,10 @@ impl Entry<'_> {
             topic
         };
         match topic {
-            _ if is_first => attendee.emailed = self.count_guest_email(booking, true),
+            _ if is_first => {
+                attendee.emailed = attendee.emailed
+                    || self.admit_recipient(booking, address, attendee.user.is_some());
+            }
             Topic::Changed => {
                 attendee.missed_change = !self.count_guest_email(booking, false);
             }
@@ -161,8 +179,8 @@ impl Entry<'_> {
         }
     }
 
-    /// Tells the invited members of a new title. Outsiders never see it.
-    pub(in crate::apply) fn email_title(&mut self, booking: &Booking) {
+    /// Tells those who see a booking's title and description that one of them has changed.
+    pub(in crate::apply) fn email_new_text(&mut self, booking: &Booking) {
         if !format::has_meetings(self.stamp.format) || booking.interval.ends() <= self.now() {
             return;
         }
@@ -170,14 +188,22 @@ impl Entry<'_> {
         if attendees.is_empty() || !self.count_guest_email(booking, false) {
             return;
         }
-        for attendee in attendees {
-            if attendee.is_invited() && attendee.user.is_some_and(|it| it != booking.user) {
+        let tells_outsiders = format::has_invitations(self.stamp.format)
+            && query::is_trusted_host(self.store, booking.user);
+        for attendee in attendees.iter().filter(|it| it.is_invited()) {
+            if attendee
+                .user
+                .map_or(tells_outsiders && attendee.emailed, |it| it != booking.user)
+            {
                 self.record_email_due(booking, attendee.number, Topic::Changed);
             }
         }
     }
 
     fn record_email_due(&mut self, booking: &Booking, number: u16, topic: Topic) {
+        if booking.recurring_event().is_some() {
+            return self.note_series_email(booking, Some(number), topic);
+        }
         self.record(
             booking.space,
             EventKind::AttendeeEmailDue {
@@ -188,73 +214,18 @@ impl Entry<'_> {
         );
     }
 
-    /// Makes the invitations of a booking that is being restored count towards the limit again.
+    /// Makes the invitations of a booking that is being restored count towards the limit again, where that counts emails.
     pub(in crate::apply) fn reset_invitations(&mut self, booking: &Booking) {
+        if format::counts_recipients(self.stamp.format) {
+            return;
+        }
         for mut attendee in query::invited(self.store, booking) {
             attendee.emailed = false;
             self.save_attendee(booking, &attendee);
         }
     }
 
-    fn save_attendee(&mut self, booking: &Booking, attendee: &Attendee) {
+    pub(super) fn save_attendee(&mut self, booking: &Booking, attendee: &Attendee) {
         keys::ATTENDEE.put(self.store, (booking.id, attendee.number), attendee);
-    }
-
-    pub(super) fn decline_attendance(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
-        self.authority()?;
-        let is_own = |it: &Attendee| {
-            it.user.map(Actor::Member) == Some(self.actor) && it.state != Attendance::Removed
-        };
-        // After a change of address, an account can be listed twice.
-        let mut own = keys::ATTENDEE.all_of(self.store, id);
-        own.retain(is_own);
-        own.first().ok_or(Refusal::NotFound(Kind::Booking))?;
-        for mut attendee in own.into_iter().filter(Attendee::is_invited) {
-            let booking = self.stored_booking(id);
-            self.email_attendee(&booking, &mut attendee, Topic::Cancelled);
-            attendee.state = Attendance::Declined;
-            self.save_attendee(&booking, &attendee);
-            if !crate::format::reports_every_change(self.stamp.format) {
-                self.record(booking.space, EventKind::DetailsChanged { booking: id });
-            }
-            self.commit_version(booking);
-        }
-        Ok(Outcome::Done)
-    }
-
-    pub(super) fn check_in_attendee(
-        &mut self,
-        id: BookingId,
-        number: u16,
-    ) -> Result<Outcome, Refusal> {
-        let booking = own_booking(self.store, self.actor, id)?;
-        self.require_staff_of(booking.space)?;
-        let attendee = keys::ATTENDEE
-            .get(self.store, (id, number))
-            .filter(Attendee::is_invited);
-        let attendee = attendee.ok_or(Refusal::NotFound(Kind::Attendee))?;
-        if booking.cancelled_at.is_some() {
-            return Err(Refusal::BookingCancelled);
-        }
-        if booking.is_pending() {
-            return Err(Refusal::ApprovalPending);
-        }
-        self.mark_arrived(&booking, attendee);
-        Ok(Outcome::Booking(booking))
-    }
-
-    pub(super) fn mark_arrived(&mut self, booking: &Booking, mut attendee: Attendee) {
-        if attendee.arrived_at.is_none() {
-            attendee.arrived_at = Some(self.now());
-            self.save_attendee(booking, &attendee);
-            let (id, number) = (booking.id, attendee.number);
-            self.record(
-                booking.space,
-                EventKind::AttendeeArrived {
-                    booking: id,
-                    number,
-                },
-            );
-        }
     }
 }

@@ -1,12 +1,17 @@
 //! The commands of [meetings](crate::meetings).
 
 mod approval;
+mod attendance;
 mod attendee_records;
 mod attendees;
 mod devices;
 mod public_requests;
+mod series;
 mod staff;
 mod visitors;
+mod waiting_changes;
+
+pub(super) use series::SeriesNotes;
 
 use super::{
     Entry,
@@ -44,6 +49,7 @@ impl Entry<'_> {
                     details: Some(Details {
                         answers: change.answers,
                         attendees: change.attendees,
+                        description: change.description.0,
                     }),
                 };
                 self.change_booking(booking, patch)
@@ -66,7 +72,8 @@ impl Entry<'_> {
                 placement,
                 guest,
                 answers,
-            } => self.confirm_request(token, desk, &placement, guest, answers),
+                language,
+            } => self.confirm_request(token, desk, &placement, guest, answers, language.0),
             MeetingCommand::WithdrawRequest { token } => self.withdraw_request(token),
             MeetingCommand::CreateDevice { settings, token } => self.create_device(settings, token),
             MeetingCommand::ChangeDevice { device, settings } => {
@@ -76,6 +83,20 @@ impl Entry<'_> {
             MeetingCommand::OfferPairing { device, code } => self.offer_pairing(device, code),
             MeetingCommand::PairDevice { code, token } => self.pair_device(code, token),
             MeetingCommand::AtDevice { token, action } => self.act_at_device(token, action),
+            MeetingCommand::DecideSeries {
+                series,
+                dates,
+                decision,
+                ..
+            } => self.decide_series(series, &dates, &decision),
+            MeetingCommand::Respond {
+                meeting, response, ..
+            } => self.respond_as_member(meeting, response),
+            MeetingCommand::UseInvitation { token, action, .. } => {
+                self.use_invitation(token, action)
+            }
+            MeetingCommand::CheckInRequest { token, .. } => self.check_in_request(token),
+            MeetingCommand::SetRoomFeed { desk, token, .. } => self.set_room_feed(desk, token),
         }
     }
 

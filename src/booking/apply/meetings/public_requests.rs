@@ -23,6 +23,7 @@ impl Entry<'_> {
         placement: &Placement,
         guest: Guest,
         answers: Vec<Answer>,
+        language: Option<crate::settings::Language>,
     ) -> Result<Outcome, Refusal> {
         self.require_system()?;
         if let Some(booking) = query::booking_of_request(self.store, token) {
@@ -38,9 +39,16 @@ impl Entry<'_> {
         };
         let draft = Draft {
             request_token: Some(token),
+            language,
             ..Draft::with(Some(info))
         };
         Ok(Outcome::Booking(self.create(&admitted, draft)))
+    }
+
+    pub(super) fn check_in_request(&mut self, token: TokenHash) -> Result<Outcome, Refusal> {
+        self.require_system()?;
+        let booking = query::booking_of_request(self.store, token).ok_or(Refusal::TokenInvalid)?;
+        self.check_in_to(booking)
     }
 
     pub(super) fn withdraw_request(&mut self, token: TokenHash) -> Result<Outcome, Refusal> {

@@ -53,6 +53,18 @@ impl Entry<'_> {
             }
             announced.extend(together);
         }
+        // One entry changes the answers of one booking, or of one series.
+        if let Some(id) = std::mem::take(&mut self.new_answers).first() {
+            let booking = self.stored_booking(*id);
+            if announced.is_empty() && self.count_announcement(booking.user) {
+                for user in self.staff_of(booking.space) {
+                    self.record(
+                        booking.space,
+                        EventKind::StaffEmailDue { booking: *id, user },
+                    );
+                }
+            }
+        }
     }
 
     /// Whether staff may be emailed about one more request of this user today; if so, it is counted.

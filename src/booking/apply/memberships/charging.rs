@@ -47,6 +47,10 @@ impl Entry<'_> {
 
     /// As [`Self::mark_unsettled`], for a booking that was changed under the rules.
     pub(in crate::apply) fn mark_change_unsettled(&mut self, old: &Booking, new: &Booking) {
+        if let Some(approved) = old.as_approved() {
+            self.mark_unsettled(&approved, Cause::Other);
+            self.mark_unsettled(old, Cause::Other);
+        }
         // A waiver is settled where it is made.
         let place = |it: &Booking| (it.kind(), it.interval, it.local, it.is_active());
         if place(old) == place(new) {

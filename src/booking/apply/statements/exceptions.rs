@@ -98,7 +98,7 @@ impl Entry<'_> {
             });
         }
         let mut info = keys::booking_info::get(self.store, booking);
-        (info.waiver_reason, booking.info) = (Added(reason), Added(Some(())));
+        (info.waiver_reason, booking.info) = (reason, Added(Some(())));
         keys::booking_info::put(self.store, booking, &info);
         booking.waived_minutes = Added(minutes);
         self.commit_waiver(booking);

@@ -2,14 +2,15 @@
 
 use crate::{
     View,
-    bookings::info::MAX_OPEN_GUESTS,
+    bookings::{booking::Booking, info::MAX_OPEN_GUESTS},
+    format,
     ids::{BookingId, DeskId, UserId},
     keys,
+    meetings::attendee::Person,
     memberships::team::is_kept_from,
     reply::{Invalid, Kind, Quota, Refusal},
     spaces::{desk_kind::DeskKind, layout::Desk},
     statistics::Month,
-    store::Store,
 };
 
 /// A host who wants a desk for a guest.
@@ -51,23 +52,45 @@ impl Hosting {
     }
 }
 
-/// Whether a desk holds this many attendees beside their organiser.
-pub(crate) fn check_capacity(
-    store: &dyn Store,
+/// Whether a desk holds these attendees beside their organiser, who may be among them.
+pub(crate) fn check_capacity<'a>(
+    View { store, format, .. }: View<'_>,
     desk: DeskId,
-    attendees: usize,
+    organiser: UserId,
+    people: impl IntoIterator<Item = &'a Person>,
 ) -> Result<(), Refusal> {
-    if attendees == 0 {
+    let people = Vec::from_iter(people);
+    if people.is_empty() {
         return Ok(());
     }
     let desk = keys::DESK
         .get(store, desk)
         .ok_or(Refusal::NotFound(Kind::Desk))?;
+    let organiser = keys::USER
+        .get(store, organiser)
+        .filter(|_| format::counts_recipients(format));
+    let own = organiser.and_then(|it| it.email);
+    let others = people.iter().filter(|it| own.is_none() || it.email != own);
     match desk.capacity.0 {
         _ if desk.kind() != DeskKind::Room => Err(Refusal::Invalid(Invalid::AttendeesOutsideRoom)),
-        Some(capacity) if attendees >= usize::from(capacity) => {
+        Some(capacity) if others.count() >= usize::from(capacity) => {
             Err(Refusal::OverCapacity { capacity })
         }
         _ => Ok(()),
     }
+}
+
+/// As [`check_capacity`], for those who are invited to a booking.
+pub(crate) fn check_room_for(
+    view: View<'_>,
+    desk: DeskId,
+    booking: &Booking,
+) -> Result<(), Refusal> {
+    let invited = crate::query::invited(view.store, booking);
+    check_capacity(
+        view,
+        desk,
+        booking.user,
+        invited.iter().map(|it| &it.person),
+    )
 }

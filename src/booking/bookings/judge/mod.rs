@@ -354,7 +354,7 @@ pub(crate) fn may_give_up(
     now: Instant,
 ) -> Result<(), Refusal> {
     let minutes = cancel_notice_minutes(store, booking);
-    let left_ms = booking.interval.starts().ms_since(now);
+    let left_ms = booking.first_start().ms_since(now);
     if left_ms < u64::from(minutes) * MINUTE_MS {
         return Err(Refusal::TooLateToCancel { minutes });
     }

@@ -81,7 +81,7 @@ impl Case<'_> {
         let stays = self.stays(today, MAX_OPEN_SHEETS);
         let sets = |zone: &ZoneRules| zone.open_bookings_per_user.is_some();
         let counted = self.counted(&stays, sets);
-        let open = counted.filter(|stay| stay.interval.ends() > self.now);
+        let open = counted.filter(|stay| !stay.is_reserved && stay.interval.ends() > self.now);
         kept(
             open.count() < usize::from(max) || self.counted_before(sets).is_some(),
             || Refusal::QuotaExceeded(Quota::OpenBookings { max }),

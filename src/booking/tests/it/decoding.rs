@@ -170,6 +170,8 @@ fn a_booking() -> impl Strategy<Value = Booking> {
                     until: created_at,
                 }),
                 approval: Default::default(),
+                approved_as: Default::default(),
+                is_recurring: Default::default(),
             },
         )
 }

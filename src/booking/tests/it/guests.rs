@@ -54,6 +54,7 @@ pub(crate) fn book(
             }),
             answers: Default::default(),
             attendees: Default::default(),
+            description: Default::default(),
         },
     };
     match world.submit(Actor::Member(user), command).result? {
@@ -123,10 +124,29 @@ fn without_the_rule_only_staff_have_guests() {
 }
 
 #[test]
-fn a_member_emails_guests_only_when_verified_and_a_few_times_a_day() {
+fn a_member_emails_guests_only_when_verified_and_to_a_few_addresses_a_day() {
     let (mut world, desks, anna) = office(Some(1));
     let book_and_cancel = |world: &mut World| {
-        let booking = book(world, anna, (desks[0], hour(5, 10)), true).unwrap().id;
+        let email = format!("guest{}@example.org", world.log.len()).parse().ok();
+        let guest = Some(Guest {
+            name: "Guest".parse().unwrap(),
+            email,
+        });
+        let command = Command::CreateBookingWithInfo {
+            since: Since,
+            for_user: None,
+            desk: desks[0],
+            placement: world.place(desks[0], hour(5, 10)),
+            info: NewInfo {
+                guest,
+                ..NewInfo::default()
+            },
+        };
+        let Outcome::Booking(Booking { id: booking, .. }) =
+            world.must(Actor::Member(anna), command)
+        else {
+            panic!("no booking")
+        };
         world.must(Actor::Member(anna), commands::cancel(booking));
     };
     book_and_cancel(&mut world);

@@ -311,6 +311,7 @@ pub(crate) fn space_details(slug: &str) -> SpaceDetails {
         open: true,
         visibility: mesto_booking::format::Added(None),
         questions: Default::default(),
+        address: Default::default(),
     }
 }
 

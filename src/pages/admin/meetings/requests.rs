@@ -5,8 +5,8 @@ use maud::{Markup, html};
 use mesto_api::bookings::wire::info::CancelRequest;
 use mesto_booking::{
     accounts::account::Role,
-    bookings::{booking::Booking, group_and_series::MAX_OCCURRENCES},
-    meetings::approval::Approval,
+    bookings::{booking::Booking, group_and_series::MAX_SERIES_BOOKINGS},
+    meetings::{Decision, approval::Approval},
     query::MAX_PAGE_ITEMS,
     text::Notice as Reason,
 };
@@ -119,45 +119,84 @@ pub(crate) async fn list(staff_ctx: StaffContext) -> PageResult {
     Ok(page(ctx, Section::Requests, locale.t("requests"), &main).show(ctx))
 }
 
-/// A request of a series offers to approve the whole of it, as it is shown: each of its bookings with its version.
-fn approve_series_form(ctx: &PageContext, booking: &Booking, all: &[Listed]) -> Markup {
+/// A request of a series offers to decide the whole of it, as it is shown: each of its bookings with its version.
+fn series_form(ctx: &PageContext, booking: &Booking, all: &[Listed]) -> Markup {
     let dates = all
         .iter()
         .map(|it| &it.shown.details.booking)
         .filter(|it| it.series.is_some() && it.series == booking.series);
     let dates = Vec::from_iter(dates.map(|it| format!("{}:{}", it.id, it.version)));
+    let series = booking.series.filter(|_| ctx.service().has_invitations());
     html! { @if dates.len() > 1 {
-        form method="post" action=(PATH) data-send {
+        @let hidden = html! {
             (ctx.hidden_fields())
             input type="hidden" name="bookings" value=(dates.join(" "));
+            @if let Some(series) = series { input type="hidden" name="series" value=(series); }
+        };
+        form method="post" action=(PATH) data-send {
+            (hidden)
             button.small { (ctx.locale.t_with("approve-series", &[("count", dates.len().into())])) }
         }
+        @if series.is_some() { details { summary { (ctx.locale.t("decline-all")) } form.actions method="post" action=(PATH) data-send {
+            (hidden)
+            input type="hidden" name="decline" value="yes";
+            input type="text" name="reason" maxlength=(Reason::MAX_CHARS) autocomplete="off" placeholder=(ctx.locale.t("decline-reason")) aria-label=(ctx.locale.t("decline-reason"));
+            button.danger.small { (ctx.locale.t("decline-all")) }
+        } } }
     } }
 }
 
-/// Approves several requests. One that has changed since it was shown stays in the queue.
+/// Approves or declines the requests of a series. One that has changed since it was shown stays in the queue.
 pub(crate) async fn approve_several(
     StaffContext { ctx, staff, .. }: StaffContext,
     form: Form,
 ) -> PageResult {
-    let (keyed, mut count) = (Write::unkeyed(&ctx.context), 0usize);
-    for item in form.text("bookings").split(' ').take(MAX_OCCURRENCES) {
+    let (keyed, mut seen) = (Write::unkeyed(&ctx.context), Vec::new());
+    for item in form.text("bookings").split(' ').take(MAX_SERIES_BOOKINGS) {
         let (id, version) = item.split_once(':').unwrap_or_default();
-        let (id, version) = (booking_id(id)?, version.parse().ok());
-        match write(|| ctx.service().approve(&staff, &keyed, id, version))
+        seen.push((booking_id(id)?, version.parse().unwrap_or_default()));
+    }
+    let reason = CancelRequest {
+        reason: form.optional("reason"),
+    }
+    .parse()?;
+    let is_decline = form.optional("decline").is_some();
+    let decision = if is_decline {
+        Decision::Decline(reason)
+    } else {
+        Decision::Approve
+    };
+    let mut results = Vec::new();
+    if let Ok(series) = form.text("series").parse() {
+        results.push(
+            write(|| {
+                ctx.service()
+                    .decide_dates(&staff, &keyed, series, seen.clone(), decision.clone())
+            })
             .await
-            .0
-        {
-            Ok(_) => count += 1,
-            Err(Failure::Refused(_)) => {}
-            Err(failure) => return Err(PageError::of_form(failure, &ctx, &form)),
+            .0,
+        );
+    } else if !is_decline {
+        for (id, version) in seen {
+            results.push(
+                write(|| ctx.service().approve(&staff, &keyed, id, Some(version)))
+                    .await
+                    .0
+                    .map(|_| 1),
+            );
         }
     }
-    Ok(Notice::new(
-        ctx.locale
-            .t_with("notice-approved-several", &[("count", count.into())]),
-    )
-    .at(&ctx, PATH, ""))
+    results.retain(|it| !matches!(it, Err(Failure::Refused(_))));
+    let count = results
+        .into_iter()
+        .sum::<Result<usize, _>>()
+        .map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
+    let id = if is_decline {
+        "notice-declined-several"
+    } else {
+        "notice-approved-several"
+    };
+    Ok(Notice::new(ctx.locale.t_with(id, &[("count", count.into())])).at(&ctx, PATH, ""))
 }
 
 fn card(ctx: &PageContext, (listed, all): (&Listed, &[Listed]), space: Option<&str>) -> Markup {
@@ -179,8 +218,9 @@ fn card(ctx: &PageContext, (listed, all): (&Listed, &[Listed]), space: Option<&s
                 (who(ctx, listed))
                 @if booking.approval.0 == Some(Approval::PendingAgain) { span.tag { (locale.t("request-changed")) } }
                 @if booking.series.is_some() { span.tag { (locale.t("series")) } }
+                dl.facts { (crate::meetings::details::approved(ctx, details)) }
                 div.fine.user-text { (attendees::list(ctx, &details.attendees)) }
-                (approve_series_form(ctx, booking, all))
+                (series_form(ctx, booking, all))
             }
             form method="post" action={ "/admin/bookings/" (booking.id) "/approve" } data-send {
                 (hidden())

@@ -189,6 +189,7 @@ pub(in crate::admin) async fn create(
             ..RulesBody::default()
         }),
         open: None,
+        address: None,
         visibility: is_upgraded.then_some(VisibilityBody::Members),
         halls: Vec::new(),
     };

@@ -63,6 +63,7 @@ pub enum Setting {
     /// Whether it takes bookings at all.
     Open,
     Visibility,
+    Address,
 }
 
 impl Setting {
@@ -79,6 +80,7 @@ impl Setting {
             Self::PublicRequests => rules.public_requests = old.public_requests,
             Self::Questions => details.questions.clone_from(&present.questions),
             Self::Open => details.open = present.open,
+            Self::Address => details.address.clone_from(&present.address),
             Self::Visibility => details.visibility = present.visibility,
         }
     }

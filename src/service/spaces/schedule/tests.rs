@@ -31,6 +31,7 @@ fn space(zone: &str, openings: &[(u16, u16)], slot_minutes: u16, closures: &[&st
             open: true,
             visibility: mesto_booking::format::Added(None),
             questions: Default::default(),
+            address: Default::default(),
         },
         schedule_revision: 3,
         created_at: Instant::EPOCH,

@@ -36,6 +36,9 @@ fn the_new_fields_keep_their_bytes() {
         moves: Vec::new(),
         title: None,
         answers: Added(answers().0.map(|it| vec![it])),
+        attendees: Default::default(),
+        dates: Default::default(),
+        description: Default::default(),
     };
     let attendee = Attendee {
         number: 1,
@@ -49,6 +52,7 @@ fn the_new_fields_keep_their_bytes() {
         missed_change: false,
         arrived_at: None,
         had_declined: Added(Some(())),
+        accepted: Default::default(),
     };
     golden.pin("book_at_desk", scan);
     golden.pin(

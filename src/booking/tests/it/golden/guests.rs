@@ -26,6 +26,7 @@ fn a_bookings_text_and_the_retention_keep_their_bytes() {
         reason: Some("R".parse().unwrap()),
         answers: Default::default(),
         request_token: Default::default(),
+        ..Default::default()
     };
     let retention = RetentionChange {
         invoice_names_days: Default::default(),

@@ -84,6 +84,7 @@ fn meetings_keep_their_bytes() {
         title: Some(None),
         answers: Some(answers.clone()),
         attendees: Some(vec![person.clone()]),
+        description: Default::default(),
     };
     let commands = [
         MeetingCommand::Approve {
@@ -117,6 +118,7 @@ fn meetings_keep_their_bytes() {
             placement,
             guest: guest.clone(),
             answers: Vec::new(),
+            language: Default::default(),
         },
         MeetingCommand::WithdrawRequest { token },
         MeetingCommand::CreateDevice {
@@ -156,6 +158,9 @@ fn meetings_keep_their_bytes() {
         from: at,
         moves: vec![(booking, to)],
         title: Some(None),
+        attendees: Default::default(),
+        dates: Default::default(),
+        description: Default::default(),
     };
     golden.pin(
         "change_series",
@@ -210,6 +215,7 @@ fn meetings_keep_their_bytes() {
         emailed: true,
         missed_change: false,
         arrived_at: Some(at),
+        accepted: Default::default(),
     };
     golden.pin(
         "attendees",

@@ -14,6 +14,7 @@ mod check_in_and_waitlist;
 mod copied_links;
 mod file;
 mod guests;
+mod invitations;
 mod mail_outage;
 mod meetings;
 mod memberships;
@@ -351,6 +352,7 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
         interval: 2,
         weekdays: Weekdays::new([0, 2]).unwrap(),
         until: occurrences[1].local.date,
+        week_start: Default::default(),
     };
     let member = Actor::Member(user);
     // The index of the second command here.
@@ -367,6 +369,7 @@ fn group_and_series_commands(first: u64) -> Vec<(&'static str, Actor, Command)> 
         rule,
         occurrences,
         answers: Default::default(),
+        details: Default::default(),
     };
     vec![
         ("activate", Actor::Operator, activate),

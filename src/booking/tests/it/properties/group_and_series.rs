@@ -301,6 +301,7 @@ impl Pair {
             rule,
             occurrences,
             answers: Default::default(),
+            details: Default::default(),
         };
         self.compare_all(actor, command, expected);
     }

@@ -241,6 +241,8 @@ impl Model {
             unavailable: Default::default(),
             waived_minutes: Default::default(),
             approval: Default::default(),
+            approved_as: Default::default(),
+            is_recurring: Default::default(),
         }
     }
 

@@ -2,17 +2,26 @@
 
 use mesto_booking::{
     Actor, Command, Outcome, Refusal,
-    bookings::{group_and_series::SeriesChange, info::Guest},
+    bookings::{
+        group_and_series::{SeriesChange, SeriesDetails},
+        info::Guest,
+    },
     command::MoveTo,
     format::{Added, Since},
     ids::{BookingId, DeskId, SpaceId, UserId},
     meetings::{
-        DetailsChange, MeetingCommand,
-        attendee::Person,
+        Dates, Decision, DetailsChange, MeetingCommand,
+        attendee::{Person, Response},
         device::{DeviceAction, DeviceKind, DeviceSettings},
+        invitation::{LinkAction, Meeting},
     },
-    secret::TokenHash,
-    spaces::{desk_kind::DeskKind, layout::Point},
+    query,
+    rotation::RotationCommand,
+    secret::{KeySecret, TokenHash},
+    spaces::{
+        desk_kind::DeskKind,
+        layout::{CheckIn, Point},
+    },
 };
 
 use crate::{
@@ -56,6 +65,7 @@ pub(super) fn world() -> World {
     };
     world.must(STAFF, approve(booking));
     attendees(&mut world, booking, (anna, boris));
+    recurring_event(&mut world, room, (anna, boris));
     let booking = world.book(anna, room, hour(1, 10));
     world.must(
         STAFF,
@@ -78,6 +88,7 @@ pub(super) fn world() -> World {
         placement,
         guest: guest(),
         answers: Vec::new(),
+        language: Default::default(),
     };
     world.must(Actor::System, confirm.into());
     world.must(
@@ -97,6 +108,7 @@ pub(super) fn world() -> World {
     world.must(STAFF, MeetingCommand::CheckInVisitor { visitor }.into());
     world.must(STAFF, MeetingCommand::RemoveVisitor { visitor }.into());
     series(&mut world, anna, room);
+    requester_checks_in(&mut world);
     world
 }
 
@@ -214,6 +226,7 @@ fn series(world: &mut World, user: UserId, desk: DeskId) {
         rule: daily(&occurrences),
         occurrences,
         answers: Added(None),
+        details: Default::default(),
     };
     let Outcome::Series { series, bookings } = world.must(Actor::Member(user), create) else {
         panic!("another outcome")
@@ -234,6 +247,9 @@ fn series(world: &mut World, user: UserId, desk: DeskId) {
         from: moment(1, 0),
         moves: later.collect(),
         title: None,
+        attendees: Default::default(),
+        dates: Default::default(),
+        description: Default::default(),
     };
     world.must(
         Actor::Member(user),
@@ -241,5 +257,117 @@ fn series(world: &mut World, user: UserId, desk: DeskId) {
             since: Since,
             change,
         },
+    );
+}
+
+/// The commands of format 9, on a series with an attendee.
+fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, UserId)) {
+    let occurrences = Vec::from([5, 6].map(|day| world.place(room, hour(day, 9))));
+    let details = SeriesDetails {
+        first: occurrences[0].local.date,
+        title: None,
+        description: "Agenda".parse().ok(),
+        attendees: vec![Person {
+            email: "boris@example.com".parse().ok(),
+            name: None,
+        }],
+    };
+    let (rule, answers, details) = (daily(&occurrences), Added(None), Added(Some(details)));
+    let create = Command::CreateSeries {
+        for_user: None,
+        desk: room,
+        rule,
+        occurrences,
+        answers,
+        details,
+    };
+    let Outcome::Series { series, bookings } = world.must(Actor::Member(anna), create) else {
+        panic!("another outcome")
+    };
+    let (since, series, dates) = (Since, series.id, Dates::Between(moment(0, 0), moment(9, 0)));
+    world.must(
+        STAFF,
+        MeetingCommand::DecideSeries {
+            since,
+            series,
+            dates,
+            decision: Decision::Approve,
+        }
+        .into(),
+    );
+    let (meeting, response) = (Meeting::Series(series), Response::Declined);
+    world.must(
+        Actor::Member(boris),
+        MeetingCommand::Respond {
+            since,
+            meeting,
+            response,
+        }
+        .into(),
+    );
+    let secret = KeySecret::new([7; 32]);
+    world.must(
+        Actor::Operator,
+        RotationCommand::DeskCodes { secret }.into(),
+    );
+    let attendee = &query::attendees(&world.store, &bookings[0])[0];
+    let link = query::invitation_token(&world.store, &bookings[0], attendee).unwrap();
+    let action = LinkAction::Respond(Response::Accepted, None);
+    world.must(
+        Actor::System,
+        MeetingCommand::UseInvitation {
+            since,
+            token: link,
+            action,
+        }
+        .into(),
+    );
+    let feed = MeetingCommand::SetRoomFeed {
+        since,
+        desk: bookings[0].desk,
+        token: Some(token(9)),
+    };
+    world.must(Actor::Member(boris), feed.into());
+}
+
+fn requester_checks_in(world: &mut World) {
+    let space = world.make_space("moika", |it| {
+        it.rules.public_requests = Added(Some(()));
+        it.rules.check_in = Some(CheckIn {
+            opens_minutes_before: 15,
+            release_minutes_after: 5,
+        });
+    });
+    let hall = world.make_hall(space, "main");
+    let mut draft = desk_draft("R-1", None, Point { x: 100, y: 100 });
+    draft.spec.kind = DeskKind::Room.stored();
+    let desk = world.put_desks(hall, vec![draft])[0];
+    let (token, placement) = (token(8), world.place(desk, hour(9, 9)));
+    let confirm = MeetingCommand::ConfirmRequest {
+        token,
+        desk,
+        placement,
+        guest: guest(),
+        answers: Vec::new(),
+        language: Added(None),
+    };
+    world.must(Actor::System, confirm.into());
+    let booking = query::booking_of_request(&world.store, token).unwrap().id;
+    world.must(
+        STAFF,
+        MeetingCommand::Approve {
+            booking,
+            expected_version: None,
+        }
+        .into(),
+    );
+    world.now = hour(9, 9).starts();
+    world.must(
+        Actor::System,
+        MeetingCommand::CheckInRequest {
+            since: Since,
+            token,
+        }
+        .into(),
     );
 }

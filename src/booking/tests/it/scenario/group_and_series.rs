@@ -70,6 +70,7 @@ impl Story {
                         rule: daily(&occurrences),
                         occurrences,
                         answers: Default::default(),
+                        details: Default::default(),
                     },
                 )
             }
@@ -134,6 +135,7 @@ pub(crate) fn daily(occurrences: &[Placement]) -> Recurrence {
         interval: 1,
         weekdays: Weekdays::ALL,
         until: occurrences.last().unwrap().local.date,
+        week_start: Default::default(),
     }
 }
 
@@ -177,6 +179,7 @@ fn series(world: &World, desk: DeskId) -> Command {
         rule: daily(&occurrences),
         occurrences,
         answers: Default::default(),
+        details: Default::default(),
     }
 }
 
@@ -248,8 +251,8 @@ fn largest_group_and_series_and_their_replies_fit_the_store() {
 
 #[test]
 fn the_longest_list_of_conflicts_fits_the_store() {
-    conflicts_fit_the_store("Ж", MAX_OCCURRENCES);
-    conflicts_fit_the_store("桌", MAX_OCCURRENCES);
+    conflicts_fit_the_store("Ж", 75);
+    conflicts_fit_the_store("桌", 50);
     conflicts_fit_the_store("🪑", 37);
 }
 
@@ -259,21 +262,24 @@ fn conflicts_fit_the_store(character: &str, with_reason: usize) {
     let space = query::desk(&world.store, desks[0]).unwrap().space;
     let anna = Actor::Member(query::user_by_email(&world.store, &emails[0]).unwrap().id);
     let group = group(&world, &desks, &emails);
-    let draft = BlockDraft {
-        desks: desks.iter().copied().collect(),
-        interval: Interval::new(moment(2, 0), moment(60, 0)).unwrap(),
-        reason: Some(character.repeat(40).parse().unwrap()),
-    };
-    world.must(
-        Actor::Operator,
-        Command::CreateBlock {
-            spares_started: Default::default(),
-            space,
-            block: draft,
-            cancel_bookings: false,
-            notice: Default::default(),
-        },
-    );
+    // One block may not be that large.
+    for desks in desks.chunks(10) {
+        let block = BlockDraft {
+            desks: desks.iter().copied().collect(),
+            interval: Interval::new(moment(2, 0), moment(120, 0)).unwrap(),
+            reason: Some(character.repeat(40).parse().unwrap()),
+        };
+        world.must(
+            Actor::Operator,
+            Command::CreateBlock {
+                spares_started: Default::default(),
+                space,
+                block,
+                cancel_bookings: false,
+                notice: Default::default(),
+            },
+        );
+    }
     let reasons = |world: &mut World, command| match world.submit(anna, command).result {
         Err(Refusal::Conflicts(conflicts)) => {
             let with_reason = conflicts.iter().filter(|conflict| {

@@ -137,6 +137,8 @@ impl Story {
                 | EventKind::PlaceChanged { .. }
                 | EventKind::Exception { .. }
                 | EventKind::OrganiserEmailDue { .. }
+                | EventKind::SeriesEmailDue { .. }
+                | EventKind::AttendeeDeclined { .. }
                 | EventKind::ApprovalRequested { .. }
                 | EventKind::Approved { .. }
                 | EventKind::Declined { .. }

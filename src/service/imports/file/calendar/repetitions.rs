@@ -20,28 +20,13 @@ pub(super) fn weekday(name: &str) -> Option<u8> {
 pub(super) fn repetitions(rule: &str, start: &When) -> Result<Vec<Date>, Problem> {
     let rule = rule.to_ascii_uppercase();
     let parts: Vec<&str> = rule.split(';').filter(|part| !part.is_empty()).collect();
-    // A pattern's weeks begin on Monday. So it is expanded so many days later that the rule's first weekday falls on one.
-    let week_start = parts
-        .iter()
-        .find_map(|it| weekday(it.strip_prefix("WKST=")?));
-    let week_start = week_start.filter(|_| !parts.contains(&"FREQ=MONTHLY"));
-    let shift = (7 - week_start.unwrap_or(0)) % 7;
     let mut ends_by_clock = false;
-    let parts = parts.iter().filter_map(|part| match part.split_once('=') {
-        Some(("WKST", day)) if weekday(day).is_some() => None,
-        Some(("BYDAY", days)) => {
-            let shifted =
-                |day| weekday(day).map_or(day, |at| WEEKDAYS[usize::from((at + shift) % 7)]);
-            Some(format!(
-                "BYDAY={}",
-                Vec::from_iter(days.split(',').map(shifted)).join(",")
-            ))
-        }
+    let parts = parts.iter().map(|part| match part.split_once('=') {
         Some(("UNTIL", at)) if at.contains('T') && !at.ends_with('Z') => {
             ends_by_clock = true;
-            Some(format!("{part}Z"))
+            format!("{part}Z")
         }
-        _ => Some((*part).to_owned()),
+        _ => (*part).to_owned(),
     });
     let pattern = parts.collect::<Vec<_>>().join(";").parse::<Pattern>();
     let pattern = pattern.map_err(|error| match error {
@@ -61,9 +46,7 @@ pub(super) fn repetitions(rule: &str, start: &When) -> Result<Vec<Date>, Problem
         let after = i64::from(date.days_since_epoch()) - i64::from(local.days_since_epoch());
         first.checked_add(Span::new().try_days(after).ok()?).ok()
     };
-    let shifted = pattern.dates(local.plus_days(shift.into()).ok_or_else(too_long)?);
-    let back = |date| civil(date)?.checked_sub(Span::new().days(shift)).ok();
-    let mut dates: Vec<Date> = shifted.into_iter().filter_map(back).collect();
+    let mut dates: Vec<Date> = pattern.dates(local).into_iter().filter_map(civil).collect();
     // The start is always the first repetition, even on a weekday that the rule leaves out.
     if dates.first() != Some(&first) {
         dates.insert(0, first);

@@ -28,9 +28,48 @@ visitor-arrived = { $name } ha llegado y le espera.
     { $link }
 room-request-subject = Confirme su solicitud de sala
 room-request-action = Confirmar la solicitud
-room-request = Alguien ha solicitado una sala en { $brand } con esta dirección. Si fue usted, confírmelo en una hora. La sala no queda retenida hasta entonces.
+room-request = Alguien ha solicitado una sala en { $brand } con esta dirección. Si fue usted, confírmelo en una hora. La sala no queda retenida hasta entonces.{ $about }
 
     { $link }
 
     Guarde este correo: el mismo enlace muestra la decisión y permite cancelar. Si no fue usted, ignórelo.
-footer-to-requester = Este correo se envía porque se solicitó un lugar en { $brand } con esta dirección. Quien lo solicitó puede cancelarlo con el enlace del primer correo.
+footer-to-requester = Este correo se envía porque se solicitó un lugar en { $brand } con esta dirección. Quien lo solicitó puede registrar su llegada o cancelar con el enlace del primer correo.
+open-invitation = Aceptar, rechazar o registrar la llegada
+footer-to-outsider = Recibe este correo porque le invitaron a una reunión en { $brand }. Con el mismo enlace puede dejar de recibirlos.
+row-description = Descripción
+row-address = Dirección
+row-approved-as = Sigue reservado
+row-affected = Se aplica a
+row-series = Serie
+row-other-date = Excepción
+row-cancelled-date = Excepto
+series-dates = { $count ->
+    [one] { $count } fecha
+   *[other] { $count } fechas
+}
+series-this-date = solo esta fecha
+series-from-this-date = { $count } fechas, a partir de esta
+series-until = { $dates } por delante, hasta el { $date }
+attendees-not-emailed = Asistentes que pueden no haber recibido el correo: { $count }. Ha alcanzado el límite diario de direcciones externas, la suya no está verificada o no quieren invitaciones. Avíseles usted.
+change-declined-subject = Cambio no aprobado
+change-declined = Su cambio se rechazó o no se decidió a tiempo. La reserva sigue como se aprobó:
+staff-change-subject = Un cambio espera su decisión
+staff-change-action = Abrir las solicitudes
+staff-change = Alguien quiere cambiar una reserva a { $place }: { $when }. Sigue como estaba si no aprueba el cambio.
+
+    { $link }
+staff-answers-subject = Han cambiado las respuestas de una reserva aprobada
+staff-answers-action = Ver los cambios
+staff-answers = Las respuestas para { $place } han cambiado desde la aprobación: { $when }. La reserva sigue aprobada.
+
+    { $link }
+attendee-declined-subject = No asistirá: { $name }, { $when }
+attendee-declined-action = Ver quién asiste
+attendee-declined = { $name } ha rechazado su reunión: { $when }.
+
+    { $link }
+series-declined-subject = No asistirá: { $name }, varias fechas
+series-declined-action = Ver quién asiste
+series-declined = { $name } ha rechazado su reunión en todas las fechas a partir de esta: { $when }.
+
+    { $link }

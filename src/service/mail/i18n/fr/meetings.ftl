@@ -28,9 +28,48 @@ visitor-arrived = { $name } est arrivé et vous attend.
     { $link }
 room-request-subject = Confirmez votre demande de salle
 room-request-action = Confirmer la demande
-room-request = Quelqu’un a demandé une salle à { $brand } avec cette adresse. Si c’est vous, confirmez dans l’heure. La salle n’est pas retenue avant cela.
+room-request = Quelqu’un a demandé une salle à { $brand } avec cette adresse. Si c’est vous, confirmez dans l’heure. La salle n’est pas retenue avant cela.{ $about }
 
     { $link }
 
     Gardez cet e-mail : le même lien montre la décision et permet d’annuler. Si ce n’est pas vous, ignorez-le.
-footer-to-requester = Vous recevez cet e-mail car une place a été demandée pour vous chez { $brand }. Si vous l’avez demandée vous-même, le lien de notre premier e-mail permet d’annuler.
+footer-to-requester = Vous recevez cet e-mail car une place a été demandée pour vous chez { $brand }. Si vous l’avez demandée vous-même, le lien de notre premier e-mail permet de signaler votre arrivée ou d’annuler.
+open-invitation = Accepter, refuser ou signaler votre arrivée
+footer-to-outsider = Vous recevez cet e-mail parce que vous avez été invité à une réunion chez { $brand }. Le même lien permet de ne plus en recevoir.
+row-description = Description
+row-address = Adresse
+row-approved-as = Toujours réservé
+row-affected = Concerne
+row-series = Série
+row-other-date = Exception
+row-cancelled-date = Sauf
+series-dates = { $count ->
+    [one] { $count } date
+   *[other] { $count } dates
+}
+series-this-date = cette date seulement
+series-from-this-date = { $count } dates, à partir de celle-ci
+series-until = { $dates } à venir, jusqu’au { $date }
+attendees-not-emailed = Participants peut-être sans e-mail : { $count }. Vous avez atteint la limite du jour pour les adresses externes, la vôtre n’est pas vérifiée, ou ils ne veulent pas d’invitations. Prévenez-les vous-même.
+change-declined-subject = Modification non approuvée
+change-declined = Votre modification a été refusée, ou n’a pas été traitée à temps. La réservation reste telle qu’elle a été approuvée :
+staff-change-subject = Une modification attend votre décision
+staff-change-action = Ouvrir les demandes
+staff-change = Quelqu’un souhaite modifier une réservation pour { $place } : { $when }. Sans votre approbation, elle reste inchangée.
+
+    { $link }
+staff-answers-subject = Les réponses d’une réservation approuvée ont changé
+staff-answers-action = Voir les modifications
+staff-answers = Les réponses pour { $place } ont changé depuis l’approbation : { $when }. La réservation reste approuvée.
+
+    { $link }
+attendee-declined-subject = Refus : { $name }, { $when }
+attendee-declined-action = Voir qui vient
+attendee-declined = { $name } a décliné votre réunion : { $when }.
+
+    { $link }
+series-declined-subject = Refus : { $name }, plusieurs dates
+series-declined-action = Voir qui vient
+series-declined = { $name } a décliné votre réunion pour toutes les dates à partir de celle-ci : { $when }.
+
+    { $link }

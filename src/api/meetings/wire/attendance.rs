@@ -1,0 +1,103 @@
+//! Replies to invitations, in requests and responses.
+
+use mesto_booking::meetings::{attendee::Response, invitation::LinkAction};
+use mesto_service::{Failure, meetings::invitation_link::ShownInvitation};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{
+    bookings::wire::booking::optional,
+    wire::{Fields, show_instant},
+};
+
+/// A reply by an invitation's link.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AttendanceRequest {
+    /// The `token` of the link.
+    pub token: String,
+    /// `accepted` or `declined`.
+    #[schema(pattern = "^(accepted|declined)$")]
+    pub response: String,
+    /// One date of a series, by its booking's id. All dates that are still to come if left out.
+    #[serde(default)]
+    #[schema(pattern = "^bkg_[0-9a-f][0-9a-hjkmnp-tv-z]{12}$")]
+    pub booking: Option<String>,
+}
+
+/// The link of an invitation.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AttendanceToken {
+    /// The `token` of the link.
+    pub token: String,
+}
+
+/// An invitation, for the holder of its link.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct AttendanceBody {
+    /// The reply to the next date: `accepted`, `declined` or `null`.
+    pub response: Option<String>,
+    /// The dates that are still to come.
+    pub dates: Vec<InvitedDateBody>,
+}
+
+/// One date of an invitation.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct InvitedDateBody {
+    /// The booking's id.
+    pub booking: String,
+    /// From when.
+    #[schema(format = DateTime)]
+    pub starts_at: String,
+    /// Until when.
+    #[schema(format = DateTime)]
+    pub ends_at: String,
+    /// `accepted`, `declined` or `null`.
+    pub response: Option<String>,
+    /// When the attendee checked in.
+    #[schema(format = DateTime)]
+    pub arrived_at: Option<String>,
+}
+
+#[must_use]
+pub fn parse_response(text: &str) -> Option<Response> {
+    [Response::Accepted, Response::Declined]
+        .into_iter()
+        .find(|it| it.name() == text)
+}
+
+impl AttendanceRequest {
+    pub fn parse(&self) -> Result<LinkAction, Failure> {
+        let (mut fields, response) = (Fields::new(), parse_response(&self.response));
+        if response.is_none() {
+            fields.refuse("/response", "malformed", "it is accepted or declined");
+        }
+        let only = optional(self.booking.as_deref(), |it| fields.parse("/booking", it));
+        fields.finish(
+            response
+                .zip(only)
+                .map(|(response, only)| LinkAction::Respond(response, only)),
+        )
+    }
+}
+
+impl AttendanceBody {
+    #[must_use]
+    pub fn show(shown: &ShownInvitation) -> Self {
+        let dates = Vec::from_iter(shown.dates.iter().map(|(date, details)| {
+            let at = |it| show_instant(it, &details.time_zone);
+            InvitedDateBody {
+                booking: date.booking.id.to_string(),
+                starts_at: at(date.booking.interval.starts()),
+                ends_at: at(date.booking.interval.ends()),
+                response: date.attendee.response().map(|it| it.name().to_owned()),
+                arrived_at: date.attendee.arrived_at.map(at),
+            }
+        }));
+        Self {
+            response: dates.first().and_then(|it| it.response.clone()),
+            dates,
+        }
+    }
+}

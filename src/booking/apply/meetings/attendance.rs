@@ -1,0 +1,267 @@
+//! The actions of attendees: replying to an invitation, arriving, and opting out of emails.
+
+use crate::{
+    apply::Entry,
+    authorization::own_booking,
+    bookings::{
+        booking::Booking,
+        judge::guests::{check_capacity, check_room_for},
+    },
+    command::Actor,
+    format::{self, Added, Since},
+    ids::BookingId,
+    instant::DAY_MS,
+    keys,
+    ledger::EventKind,
+    mail::Topic,
+    meetings::{
+        attendee::{Attendance, Attendee, Response},
+        invitation::{InvitationToken, LinkAction, Meeting, digest},
+    },
+    query::{self, InvitedDate},
+    reply::{Kind, Outcome, Refusal},
+};
+
+impl Entry<'_> {
+    /// The caller's invitations to a meeting. After a change of address, an account can be listed twice.
+    fn own_invitations(&self, meeting: Meeting) -> Result<Vec<InvitedDate>, Refusal> {
+        self.authority()?;
+        let is_own = |it: &Attendee| {
+            it.user.map(Actor::Member) == Some(self.actor) && it.state != Attendance::Removed
+        };
+        let mut own = Vec::new();
+        for booking in query::dates_of(self.store, meeting) {
+            let listed = keys::ATTENDEE
+                .all_of(self.store, booking.id)
+                .into_iter()
+                .filter(is_own);
+            own.extend(listed.map(|attendee| InvitedDate {
+                booking: booking.clone(),
+                attendee,
+            }));
+        }
+        own.first().ok_or(Refusal::NotFound(Kind::Booking))?;
+        Ok(own)
+    }
+
+    pub(super) fn decline_attendance(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
+        let own = self.own_invitations(Meeting::Booking(id))?;
+        self.decline_dates(own);
+        Ok(Outcome::Done)
+    }
+
+    pub(super) fn respond_as_member(
+        &mut self,
+        meeting: Meeting,
+        response: Response,
+    ) -> Result<Outcome, Refusal> {
+        self.respond(self.own_invitations(meeting)?, response)
+    }
+
+    pub(super) fn use_invitation(
+        &mut self,
+        token: InvitationToken,
+        action: LinkAction,
+    ) -> Result<Outcome, Refusal> {
+        self.require_system()?;
+        let mut dates = query::invitation(self.store, token);
+        let address = dates
+            .first()
+            .and_then(|it| it.attendee.person.email.as_ref());
+        let key = digest(address.ok_or(Refusal::TokenInvalid)?);
+        dates.retain(|it| it.attendee.state != Attendance::Removed);
+        match action {
+            LinkAction::SetEmails(true) => keys::OPTED_OUT.remove(self.store, key),
+            LinkAction::SetEmails(false) => keys::OPTED_OUT.insert(self.store, key),
+            LinkAction::Respond(response, only) => {
+                dates.retain(|it| only.is_none_or(|id| id == it.booking.id));
+                return self.respond(dates, response);
+            }
+            LinkAction::CheckIn => {
+                dates.retain(|it| it.attendee.is_invited());
+                let next = self.still_to_come(dates)?.swap_remove(0);
+                let (booking, opens_at) = (&next.booking, next.check_in_opens_at());
+                if booking.is_pending() {
+                    return Err(Refusal::ApprovalPending);
+                }
+                if self.now() < opens_at {
+                    return Err(Refusal::CheckInTooEarly { opens_at });
+                }
+                self.mark_arrived(booking, next.attendee.clone());
+            }
+        }
+        Ok(Outcome::Done)
+    }
+
+    /// The dates that are not over or cancelled, in order of start; at least one.
+    fn still_to_come(&self, mut dates: Vec<InvitedDate>) -> Result<Vec<InvitedDate>, Refusal> {
+        dates.sort_by_key(|it| it.booking.interval.starts());
+        let refusal = match dates.last().map(|it| &it.booking) {
+            None => Refusal::TokenInvalid,
+            Some(last) if last.cancelled_at.is_some() => Refusal::BookingCancelled,
+            Some(_) => Refusal::AlreadyStarted,
+        };
+        dates.retain(|it| it.is_to_come(self.now()));
+        if dates.is_empty() {
+            Err(refusal)
+        } else {
+            Ok(dates)
+        }
+    }
+
+    fn respond(&mut self, dates: Vec<InvitedDate>, response: Response) -> Result<Outcome, Refusal> {
+        let dates = self.still_to_come(dates)?;
+        match response {
+            Response::Accepted => {
+                self.atomically(|entry| dates.into_iter().try_for_each(|it| entry.accept(it)))?
+            }
+            Response::Declined => self.decline_dates(dates),
+        }
+        Ok(Outcome::Done)
+    }
+
+    fn accept(
+        &mut self,
+        InvitedDate {
+            booking,
+            mut attendee,
+        }: InvitedDate,
+    ) -> Result<(), Refusal> {
+        let before = attendee.response();
+        if before == Some(Response::Accepted) {
+            return Ok(());
+        }
+        (attendee.state, attendee.accepted) = (Attendance::Invited, Added(Some(())));
+        if before == Some(Response::Declined) {
+            // Their decline took the event out of their calendar.
+            self.email_attendee(&booking, &mut attendee, Topic::Changed);
+        }
+        self.save_attendee(&booking, &attendee);
+        if before == Some(Response::Declined) {
+            check_room_for(self.view(), booking.desk, &booking)?;
+        }
+        self.commit_version(self.stored_booking(booking.id));
+        Ok(())
+    }
+
+    /// The organiser is told once.
+    fn decline_dates(&mut self, mut dates: Vec<InvitedDate>) {
+        dates.retain(|it| it.attendee.is_invited());
+        let first = dates.iter().find(|it| it.is_to_come(self.now())).cloned();
+        for InvitedDate {
+            booking,
+            mut attendee,
+        } in dates
+        {
+            self.email_attendee(&booking, &mut attendee, Topic::Cancelled);
+            (attendee.state, attendee.accepted) = (Attendance::Declined, Added(None));
+            self.save_attendee(&booking, &attendee);
+            if !format::reports_every_change(self.stamp.format) {
+                self.record(
+                    booking.space,
+                    EventKind::DetailsChanged {
+                        booking: booking.id,
+                    },
+                );
+            }
+            self.commit_version(self.stored_booking(booking.id));
+        }
+        if let Some(InvitedDate { booking, attendee }) =
+            first.filter(|_| format::has_invitations(self.stamp.format))
+        {
+            self.record(
+                booking.space,
+                EventKind::AttendeeDeclined {
+                    since: Since,
+                    booking: booking.id,
+                    number: attendee.number,
+                },
+            );
+        }
+    }
+
+    /// Takes back the replies to a booking that has a new time. Those who declined are invited again, as far as the room holds them.
+    pub(in crate::apply) fn ask_again(&mut self, booking: &Booking) {
+        if !format::has_invitations(self.stamp.format) {
+            return;
+        }
+        let listed = query::attendees(self.store, booking);
+        let mut coming = Vec::from_iter(
+            listed
+                .iter()
+                .filter(|it| it.is_invited())
+                .map(|it| &it.person),
+        );
+        for old in listed.iter().filter(|it| it.response().is_some()) {
+            if !old.is_invited() {
+                coming.push(&old.person);
+                if check_capacity(
+                    self.view(),
+                    booking.desk,
+                    booking.user,
+                    coming.iter().copied(),
+                )
+                .is_err()
+                {
+                    continue;
+                }
+            }
+            let (state, accepted) = (Attendance::Invited, Added(None));
+            self.save_attendee(
+                booking,
+                &Attendee {
+                    state,
+                    accepted,
+                    ..old.clone()
+                },
+            );
+        }
+    }
+
+    pub(super) fn check_in_attendee(
+        &mut self,
+        id: BookingId,
+        number: u16,
+    ) -> Result<Outcome, Refusal> {
+        let booking = own_booking(self.store, self.actor, id)?;
+        self.require_staff_of(booking.space)?;
+        let attendee = keys::ATTENDEE
+            .get(self.store, (id, number))
+            .filter(Attendee::is_invited);
+        let attendee = attendee.ok_or(Refusal::NotFound(Kind::Attendee))?;
+        if booking.cancelled_at.is_some() {
+            return Err(Refusal::BookingCancelled);
+        }
+        if booking.is_pending() {
+            return Err(Refusal::ApprovalPending);
+        }
+        self.mark_arrived(&booking, attendee);
+        Ok(Outcome::Booking(self.stored_booking(id)))
+    }
+
+    /// Records that an attendee has come. That keeps the room, from a day before the start as a check-in by staff does.
+    pub(in crate::apply) fn mark_arrived(&mut self, booking: &Booking, mut attendee: Attendee) {
+        if attendee.arrived_at.is_none() {
+            attendee.arrived_at = Some(self.now());
+            self.save_attendee(booking, &attendee);
+            let (id, number) = (booking.id, attendee.number);
+            self.record(
+                booking.space,
+                EventKind::AttendeeArrived {
+                    booking: id,
+                    number,
+                },
+            );
+        }
+        let (booking, now) = (self.stored_booking(booking.id), self.now());
+        let is_near =
+            booking.interval.starts() <= now.plus_ms(DAY_MS) && now < booking.interval.ends();
+        if format::has_invitations(self.stamp.format)
+            && is_near
+            && booking.is_active()
+            && booking.checked_in_at.is_none()
+        {
+            self.mark_checked_in(booking);
+        }
+    }
+}

@@ -1,0 +1,135 @@
+//! Changes that wait for approval: reserving the approved place, and returning to it. See [`crate::meetings::approval`].
+
+use crate::{
+    apply::Entry,
+    bookings::booking::Booking,
+    format::Added,
+    ids::{BookingId, UserId},
+    instant::{Interval, MINUTE_MS},
+    keys::{self, desk_sheet::Taken, user_sheet::Stay},
+    text::Notice,
+};
+
+/// Nobody can check in while a change waits, so the return leaves at least this long for it.
+const CHECK_IN_AFTER_RETURN_MS: u64 = 15 * MINUTE_MS;
+
+/// The lines that reserve a booking's approved place, on the sheets of its desk and of its user.
+fn reserved_lines(booking: &Booking, approved: &Booking) -> (Vec<Taken>, Vec<Stay>) {
+    let rest = |shares_sheet: bool| {
+        let whole = [Some(approved.interval), None];
+        let parts = if shares_sheet {
+            approved.interval.without(booking.interval)
+        } else {
+            whole
+        };
+        parts.into_iter().flatten()
+    };
+    let taken = rest(booking.desk == approved.desk).map(|interval| Taken {
+        interval,
+        booking: booking.id,
+    });
+    let stays = rest(booking.kind() == approved.kind()).map(|interval| Stay {
+        interval,
+        booking: booking.id,
+        space: approved.space,
+        zone: approved.zone,
+        is_reserved: true,
+    });
+    (
+        taken.collect(),
+        stays
+            .filter(|_| booking.occupant() != UserId::NOBODY)
+            .collect(),
+    )
+}
+
+impl Entry<'_> {
+    pub(in crate::apply) fn reserve_approved_time(&mut self, booking: &Booking) {
+        let Some(approved) = booking.as_approved() else {
+            return;
+        };
+        let (taken, stays) = reserved_lines(booking, &approved);
+        for line in taken {
+            keys::desk_sheet::insert(self.store, approved.space, approved.desk, line);
+        }
+        for line in stays {
+            keys::user_sheet::insert(self.store, booking.user, approved.kind(), line);
+        }
+    }
+
+    pub(in crate::apply) fn release_approved_time(&mut self, booking: &Booking) {
+        let Some(approved) = booking.as_approved() else {
+            return;
+        };
+        let (taken, stays) = reserved_lines(booking, &approved);
+        for line in taken {
+            keys::desk_sheet::remove(self.store, approved.space, approved.desk, line);
+        }
+        for line in stays {
+            keys::user_sheet::remove(self.store, booking.user, approved.kind(), line);
+        }
+        self.promotion
+            .freed
+            .push((approved.space, approved.desk, approved.interval));
+        self.promotion
+            .given_up
+            .insert((booking.user, approved.space, approved.interval));
+    }
+
+    /// Ends a booking's waiting change. `approved` is its [`Booking::as_approved`].
+    pub(in crate::apply) fn return_to(
+        &mut self,
+        mut approved: Booking,
+        reason: Option<Notice>,
+    ) -> Booking {
+        if let Some(window) = approved
+            .check_in
+            .filter(|_| approved.checked_in_at.is_none())
+        {
+            let soonest = self
+                .now()
+                .plus_ms(CHECK_IN_AFTER_RETURN_MS)
+                .min(approved.interval.ends());
+            approved.check_in = Interval::new(window.starts(), window.ends().max(soonest)).ok();
+        }
+        if self.keeps_info(&approved) {
+            let mut info = keys::booking_info::get(self.store, &approved);
+            // The answers were given for the other desk's questions.
+            if self.stored_booking(approved.id).desk != approved.desk
+                && let Some(answers) = info.approved_answers.take()
+            {
+                info.answers = Added(Some(answers).filter(|it| !it.is_empty()));
+            }
+            approved.info.0 = approved.info.0.or(reason.as_ref().map(drop));
+            info.reason = reason;
+            keys::booking_info::put(self.store, &approved, &info);
+        }
+        self.commit(&mut approved);
+        // Its desk or the opening hours may have been edited meanwhile.
+        self.begin_review(approved.space);
+        approved
+    }
+
+    /// Cancels a booking that is in the way of staff, unless it can return to an approved place that is not. Returns whether it did.
+    pub(in crate::apply) fn clear_away(
+        &mut self,
+        id: BookingId,
+        is_in_the_way: impl Fn(&Booking) -> bool,
+    ) -> bool {
+        let booking = self.stored_booking(id);
+        // A booking with a waiting change can be found several times.
+        if !booking.is_active() || !is_in_the_way(&booking) && booking.approved_as.0.is_none() {
+            return false;
+        }
+        if let Some(approved) = booking.as_approved().filter(|it| !is_in_the_way(it)) {
+            self.record(
+                booking.space,
+                crate::ledger::EventKind::Declined { booking: id },
+            );
+            self.return_to(approved, None);
+            return false;
+        }
+        self.cancel(booking);
+        true
+    }
+}

@@ -1,0 +1,145 @@
+//! Queries about invitations: their links, their dates, and who may send an outsider free text.
+
+use crate::{
+    accounts::account::Role,
+    bookings::booking::Booking,
+    ids::UserId,
+    instant::Instant,
+    keys,
+    meetings::{
+        attendee::Attendee,
+        device::EARLY_ENTRY_MS,
+        invitation::{InvitationToken, Meeting, digest},
+    },
+    store::Store,
+    text::Email,
+};
+
+/// One date of a meeting, and one person on its list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InvitedDate {
+    pub booking: Booking,
+    pub attendee: Attendee,
+}
+
+impl InvitedDate {
+    /// Whether it takes place and has not ended.
+    #[must_use]
+    pub fn is_to_come(&self, now: Instant) -> bool {
+        self.booking.is_active() && self.booking.interval.ends() > now
+    }
+
+    /// From when the attendee's link checks in.
+    #[must_use]
+    pub fn check_in_opens_at(&self) -> Instant {
+        let usual = self.booking.interval.starts().minus_ms(EARLY_ENTRY_MS);
+        self.booking.check_in.map_or(usual, crate::Interval::starts)
+    }
+}
+
+/// The bookings of a meeting, the cancelled ones too.
+#[must_use]
+pub fn dates_of(store: &dyn Store, meeting: Meeting) -> Vec<Booking> {
+    match meeting {
+        Meeting::Booking(id) => Vec::from_iter(super::booking(store, id)),
+        Meeting::Series(id) => super::series(store, id).map_or_else(Vec::new, |(_, dates)| dates),
+    }
+}
+
+/// The dates of a meeting that list an attendee, in any state.
+#[must_use]
+pub fn dates_with(
+    store: &dyn Store,
+    meeting: Meeting,
+    number: u16,
+    address: &Email,
+) -> Vec<InvitedDate> {
+    let mut dates = numbered(store, meeting, number);
+    // The number of an erased attendee may have gone to another.
+    dates.retain(|it| it.attendee.person.email.as_ref() == Some(address));
+    dates
+}
+
+fn numbered(store: &dyn Store, meeting: Meeting, number: u16) -> Vec<InvitedDate> {
+    let listed = |booking: Booking| {
+        let attendee = keys::ATTENDEE.get(store, (booking.id, number))?;
+        Some(InvitedDate { booking, attendee })
+    };
+    dates_of(store, meeting)
+        .into_iter()
+        .filter_map(listed)
+        .collect()
+}
+
+/// The dates that list the holder of a link, in any state. A forged link has none, and so has a suspended member's.
+#[must_use]
+pub fn invitation(store: &dyn Store, token: InvitationToken) -> Vec<InvitedDate> {
+    let Some(secret) = keys::CHECK_IN_SECRET.get(store) else {
+        return Vec::new();
+    };
+    let mut dates = numbered(store, token.meeting, token.number);
+    dates.retain(|InvitedDate { attendee, .. }| {
+        let account = attendee.user.and_then(|it| super::user(store, it));
+        attendee
+            .person
+            .email
+            .as_ref()
+            .is_some_and(|it| token.is_for(&secret, it))
+            && account.is_none_or(|it| it.is_active())
+    });
+    dates
+}
+
+/// The attendee to whom an email is due, in any state. Nobody else may be shown it.
+#[must_use]
+pub fn recipient(
+    store: &dyn Store,
+    booking: crate::ids::BookingId,
+    number: u16,
+) -> Option<Attendee> {
+    keys::ATTENDEE.get(store, (booking, number))
+}
+
+/// The token of an attendee's link; `None` for an attendee without an address.
+#[must_use]
+pub fn invitation_token(
+    store: &dyn Store,
+    booking: &Booking,
+    attendee: &Attendee,
+) -> Option<InvitationToken> {
+    let (secret, address) = (
+        keys::CHECK_IN_SECRET.get(store)?,
+        attendee.person.email.as_ref()?,
+    );
+    Some(InvitationToken::new(
+        &secret,
+        Meeting::of(booking),
+        attendee.number,
+        address,
+    ))
+}
+
+/// Whether a member has accepted their invitation to a booking.
+#[must_use]
+pub fn has_accepted(store: &dyn Store, booking: &Booking, user: UserId) -> bool {
+    super::attendees(store, booking)
+        .iter()
+        .any(|it| it.user == Some(user) && it.accepted.0.is_some())
+}
+
+/// Whether an outside address wants no invitations.
+#[must_use]
+pub fn has_opted_out(store: &dyn Store, address: &Email) -> bool {
+    keys::OPTED_OUT.contains(store, digest(address))
+}
+
+/// Whether outsiders may be sent a host's own text. Anybody can register, so that is for staff, and those whom staff gave a plan or
+/// a team.
+#[must_use]
+pub fn is_trusted_host(store: &dyn Store, host: UserId) -> bool {
+    super::user(store, host).is_some_and(|it| {
+        let is_customer =
+            it.email_verified_at.is_some() && (it.plan.0.is_some() || it.team().is_some());
+        it.is_active() && (it.role != Role::Member || is_customer)
+    })
+}

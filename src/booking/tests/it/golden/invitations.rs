@@ -1,0 +1,113 @@
+//! Golden bytes of what format 9 adds for recurring meetings, replies and the feeds of rooms.
+
+use mesto_booking::{
+    Command,
+    bookings::group_and_series::{NewDates, SeriesChange, SeriesDetails},
+    format::{Added, Since},
+    ids::{BookingId, DeskId, SeriesId},
+    meetings::{
+        Dates, Decision, MeetingCommand,
+        attendee::{Person, Response},
+        invitation::{InvitationToken, LinkAction, Meeting},
+    },
+    secret::TokenHash,
+};
+
+use super::{Golden, placement};
+use crate::scenario::group_and_series::daily;
+
+#[test]
+fn the_new_commands_keep_their_bytes() {
+    let mut golden = Golden::open("invitations");
+    let (since, series, booking) = (Since, SeriesId::from_number(13), BookingId::from_number(5));
+    let (desk, rule) = (DeskId::from_number(7), daily(&[placement()]));
+    let attendees = vec![Person {
+        email: "a@example.com".parse().ok(),
+        name: None,
+    }];
+    let details = SeriesDetails {
+        first: placement().local.date,
+        title: "T".parse().ok(),
+        description: "D".parse().ok(),
+        attendees: attendees.clone(),
+    };
+    golden.pin(
+        "create_series",
+        Command::CreateSeries {
+            for_user: None,
+            desk,
+            rule,
+            occurrences: Vec::new(),
+            answers: Added(None),
+            details: Added(Some(details)),
+        },
+    );
+    let dates = NewDates {
+        rule,
+        dropped: vec![booking],
+        template: booking,
+        added: vec![placement()],
+    };
+    golden.pin(
+        "series_change",
+        SeriesChange {
+            series,
+            from: placement().bookable_from,
+            moves: Vec::new(),
+            title: None,
+            answers: Added(None),
+            description: Added(Some(None)),
+            attendees: Added(Some(attendees)),
+            dates: Added(Some(dates)),
+        },
+    );
+    let mut link = [3; 27];
+    link[16] = 1;
+    let (link, token) = (
+        InvitationToken::from_bytes(&link).unwrap(),
+        TokenHash::new([9; 32]),
+    );
+    let action = LinkAction::Respond(Response::Declined, Some(booking));
+    let dates = Dates::Seen([(booking, 2)].into_iter().collect());
+    for (name, command) in [
+        (
+            "decide_series",
+            MeetingCommand::DecideSeries {
+                since,
+                series,
+                dates,
+                decision: Decision::Approve,
+            },
+        ),
+        (
+            "respond",
+            MeetingCommand::Respond {
+                since,
+                meeting: Meeting::Booking(booking),
+                response: Response::Accepted,
+            },
+        ),
+        (
+            "use_invitation",
+            MeetingCommand::UseInvitation {
+                since,
+                token: link,
+                action,
+            },
+        ),
+        (
+            "check_in_request",
+            MeetingCommand::CheckInRequest { since, token },
+        ),
+        (
+            "set_room_feed",
+            MeetingCommand::SetRoomFeed {
+                since,
+                desk,
+                token: Some(token),
+            },
+        ),
+    ] {
+        golden.pin(name, Command::from(command));
+    }
+}

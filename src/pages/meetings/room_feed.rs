@@ -1,0 +1,108 @@
+//! Subscribing to a room's busy times from a calendar app.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_api::bookings::wire::feeds::FeedBody;
+use mesto_booking::ids::DeskId;
+use mesto_service::Failure;
+
+use crate::{
+    PageError, PageResult,
+    shared::{
+        calls::{read, write},
+        context::PageContext,
+        form::Form,
+        layout::{NavItem, Page},
+        notice::Notice,
+    },
+};
+
+fn path(desk: DeskId) -> String {
+    format!("/desks/{desk}/calendar")
+}
+
+fn desk_id(text: &str) -> Result<DeskId, Failure> {
+    text.parse().map_err(|_| Failure::NotFound("desk"))
+}
+
+pub(crate) fn link(ctx: &PageContext, desk: DeskId) -> Markup {
+    html! { @if ctx.service().has_invitations() { p { a href=(path(desk)) { (ctx.locale.t("room-feed")) } } } }
+}
+
+/// Links to the rooms that the visitor has subscribed to.
+pub(crate) async fn list(ctx: &PageContext) -> Result<Markup, Failure> {
+    let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
+    let rooms = read(|consistency| ctx.service().room_feeds(caller, consistency))
+        .await?
+        .indexed
+        .value;
+    Ok(html! { @if !rooms.is_empty() { section.card {
+        h2 { (ctx.locale.t("room-feeds")) }
+        ul { @for room in &rooms { li.user-text { a href=(path(room.id)) { (room.label) } } } }
+    } } })
+}
+
+pub(crate) async fn show(ctx: PageContext, Path(desk): Path<String>) -> PageResult {
+    page(&ctx, desk_id(&desk)?, None).await
+}
+
+/// `address` is that of a new link, which is shown once.
+async fn page(ctx: &PageContext, id: DeskId, address: Option<&str>) -> PageResult {
+    let (caller, locale) = (ctx.member()?.caller, &ctx.locale);
+    let (desk, _) = ctx
+        .service()
+        .desk_with_space(ctx.viewer(), id)
+        .await?
+        .ok_or(Failure::NotFound("desk"))?;
+    let rooms = read(|consistency| ctx.service().room_feeds(&caller, consistency))
+        .await?
+        .indexed
+        .value;
+    let main = html! { section.narrow {
+        p.eyebrow { (locale.t("calendar")) }
+        h1.user-text { (desk.label) }
+        p { (locale.t("room-feed-why")) }
+        @if let Some(address) = address {
+            label.field { span { (locale.t("calendar-address")) } input type="text" readonly value=(address); }
+            p { (locale.t("room-feed-secret")) }
+        }
+        div.actions {
+            form method="post" action=(path(id)) { (ctx.hidden_fields()) button { (locale.t("calendar-open")) } }
+            @if rooms.iter().any(|it| it.id == id) {
+                form method="post" action={ (path(id)) "/close" } { (ctx.hidden_fields()) button.quiet { (locale.t("calendar-close")) } }
+            }
+        }
+    } };
+    Ok(Page::new(locale.t("calendar"), NavItem::Bookings, main)
+        .once(address.is_some())
+        .show(ctx))
+}
+
+pub(crate) async fn open(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
+    let (caller, desk, keyed) = (ctx.member()?.caller, desk_id(&desk)?, form.write());
+    let opened = write(|| ctx.service().open_room_feed(&caller, &keyed, desk))
+        .await
+        .0;
+    let feed = opened
+        .map_err(|failure| PageError::of_form(failure, &ctx, &form))?
+        .value;
+    page(
+        &ctx,
+        desk,
+        Some(&format!(
+            "{}{}",
+            ctx.origin(),
+            FeedBody::of_room(desk, &feed).path
+        )),
+    )
+    .await
+}
+
+pub(crate) async fn close(ctx: PageContext, Path(desk): Path<String>, form: Form) -> PageResult {
+    let (caller, desk, keyed) = (ctx.member()?.caller, desk_id(&desk)?, form.write());
+    let closed = write(|| ctx.service().close_room_feed(&caller, &keyed, desk))
+        .await
+        .0;
+    closed.map_err(|failure| PageError::of_form(failure, &ctx, &form))?;
+    Ok(Notice::new(ctx.locale.t("room-feed-closed")).at(&ctx, &path(desk), ""))
+}

@@ -1,0 +1,135 @@
+//! The feed of a room's busy times. People share such links, so it has its own token and its own UIDs, and names nobody.
+
+use mesto_booking::{
+    Command, Instant, Interval, bookings::feed::RoomFeed, format::Since, ids::DeskId,
+    meetings::MeetingCommand, query, secret::TokenHash, spaces::layout::Desk,
+};
+
+use super::{
+    feeds::{FeedToken, OpenFeed, keep_what_is_near, window},
+    ical::{Calendar, Event, Status},
+};
+use crate::{
+    Caller, Consistency, Failure, Indexed, ReadView, Service, Viewer, Write, secrets::WithSecret,
+    write::outcome,
+};
+
+fn command(desk: DeskId, token: Option<TokenHash>) -> Command {
+    MeetingCommand::SetRoomFeed {
+        since: Since,
+        desk,
+        token,
+    }
+    .into()
+}
+
+impl Service {
+    /// Gives the caller's feed of a room a new token; an earlier one stops working.
+    #[crate::boxed]
+    pub async fn open_room_feed(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        desk: DeskId,
+    ) -> Result<Indexed<OpenFeed>, Failure> {
+        self.recheck_caller(caller).await?;
+        let request = write.secret_request(self, caller.actor());
+        let issued = self.propose_with_secret(request, "room feed", |drawn| {
+            Ok(command(desk, Some(FeedToken(*drawn).hash())))
+        });
+        let WithSecret {
+            proposed, secret, ..
+        } = issued.await?;
+        let token = FeedToken(secret);
+        outcome!(proposed, Feed(feed) => OpenFeed { token, created_at: feed.created_at })
+    }
+
+    #[crate::boxed]
+    pub async fn close_room_feed(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        desk: DeskId,
+    ) -> Result<u64, Failure> {
+        Ok(self
+            .propose(caller.actor(), write, command(desk, None))
+            .await?
+            .index)
+    }
+
+    /// The rooms whose feeds the caller has.
+    #[crate::boxed]
+    pub async fn room_feeds(
+        &self,
+        caller: &Caller,
+        consistency: Consistency,
+    ) -> Result<Indexed<Vec<Desk>>, Failure> {
+        self.read_own(caller, consistency, |view| {
+            let feeds = query::room_feeds(view.store, caller.user).into_iter();
+            feeds
+                .filter_map(|it| query::desk(view.store, it.desk))
+                .collect()
+        })
+        .await
+    }
+
+    /// # Errors
+    /// Fails if the token is not this room's, or its member may no longer see the space.
+    #[crate::boxed]
+    pub async fn room_feed(
+        &self,
+        consistency: Consistency,
+        desk: DeskId,
+        token: &FeedToken,
+    ) -> Result<Indexed<Calendar>, Failure> {
+        let indexed = self.read(Viewer::System, consistency, |view| {
+            let feed =
+                query::room_feed_by_token(view.store, token.hash()).filter(|it| it.desk == desk)?;
+            let room = query::desk(view.store, desk)
+                .filter(|it| query::may_follow_room(view.store, feed.user, it))?;
+            let has_lapsed = query::have_tokens_lapsed(view.store, view.now, feed.user);
+            (!has_lapsed).then(|| busy_times(view, &feed, &room))
+        });
+        indexed.await?.found_or(Failure::Unauthenticated)
+    }
+}
+
+fn busy_times(view: &ReadView<'_>, feed: &RoomFeed, room: &Desk) -> Calendar {
+    let window = window(view.now);
+    let booked = query::desk_occupied(view.store, room, window)
+        .into_iter()
+        .map(|it| it.interval);
+    let blocked = query::blocks_of_desk(view.store, room)
+        .into_iter()
+        .map(|it| it.interval);
+    let mut times = Vec::from_iter(booked.chain(blocked).filter(|it| it.overlaps(window)));
+    times.sort_unstable();
+    times.dedup();
+    // An event never changes: another time is another event.
+    let event = |interval: Interval| {
+        let times =
+            [interval.starts(), interval.ends()].map(|it: Instant| it.as_ms().to_be_bytes());
+        let id = blake3::keyed_hash(feed.feed.token_hash.expose(), times.as_flattened());
+        Event {
+            uid: format!("{}@mesto", &id.to_hex()[..32]),
+            sequence: 0,
+            changed_at: feed.feed.created_at,
+            created_at: feed.feed.created_at,
+            interval,
+            summary: room.label.to_string(),
+            location: room.label.to_string(),
+            description: String::new(),
+            status: Status::Confirmed,
+            is_busy: true,
+            parties: None,
+            recurring: None,
+        }
+    };
+    let mut events = times.into_iter().map(event).collect();
+    keep_what_is_near(&mut events, view.now);
+    Calendar {
+        name: format!("Mesto {}", room.label),
+        method: None,
+        events,
+    }
+}

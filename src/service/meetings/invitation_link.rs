@@ -1,0 +1,151 @@
+//! The link in an invitation: showing the meeting, replying, checking in and opting out, all without signing in.
+
+use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
+use mesto_booking::{
+    Actor, Instant, Refusal,
+    format::Since,
+    instant::HOUR_MS,
+    meetings::{
+        MeetingCommand,
+        attendee::Attendance,
+        invitation::{InvitationToken, LinkAction},
+    },
+    query::{self, BookingDetails, InvitedDate, Reader},
+    spaces::layout::SpaceDetails,
+};
+
+use crate::{
+    Consistency, Context, Failure, Indexed, ReadView, Service, Viewer, Write,
+    limits::RATE_LIMITER_ENTRIES,
+    mail::host_name,
+    rate_limiter::{RateLimiter, too_many},
+};
+
+/// The path of the page that a link opens.
+pub const PATH: &str = "/attendance";
+/// The most actions by one link in an hour, on one node: enough to reply to each date of a series.
+const ACTIONS_PER_HOUR: u32 = 120;
+
+pub(crate) fn rate_limiter() -> RateLimiter {
+    RateLimiter::new(ACTIONS_PER_HOUR, HOUR_MS, RATE_LIMITER_ENTRIES)
+}
+
+pub(crate) fn link(public_url: &str, token: InvitationToken) -> String {
+    format!(
+        "{}{PATH}?token={}",
+        public_url.trim_end_matches('/'),
+        BASE64_URL_SAFE_NO_PAD.encode(token.to_bytes())
+    )
+}
+
+fn parse(token: &str) -> Result<InvitationToken, Failure> {
+    let bytes = BASE64_URL_SAFE_NO_PAD
+        .decode(crate::text::token(token))
+        .unwrap_or_default();
+    InvitationToken::from_bytes(&bytes).ok_or_else(invalid)
+}
+
+fn invalid() -> Failure {
+    Failure::refused(Refusal::TokenInvalid, 0)
+}
+
+/// A meeting as the holder of a link sees it.
+#[derive(Debug, Clone)]
+pub struct ShownInvitation {
+    /// The dates that are still to come and list them, in order of start.
+    pub dates: Vec<(InvitedDate, BookingDetails)>,
+    /// The reason why there is none.
+    pub ending: Option<Ending>,
+    pub host: Option<String>,
+    /// The space of the first date.
+    pub space: Option<SpaceDetails>,
+    /// For an outsider: whether their address gets emails.
+    pub gets_emails: Option<bool>,
+    pub now: Instant,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Ending {
+    Over,
+    Cancelled,
+    Uninvited,
+}
+
+impl Service {
+    /// It changes nothing, because mail scanners follow links.
+    ///
+    /// # Errors
+    /// Fails if the link is forged, or its attendee is erased.
+    #[crate::boxed]
+    pub async fn invitation(&self, token: &str) -> Result<Indexed<ShownInvitation>, Failure> {
+        let token = parse(token)?;
+        let read = self.read(Viewer::System, Consistency::Linearizable, |view| {
+            show(view, token)
+        });
+        read.await?.found_or(invalid())
+    }
+
+    /// Returns the invitation as it is afterwards.
+    ///
+    /// # Errors
+    /// Fails if the link is not valid, or the meeting is over or cancelled.
+    #[crate::boxed]
+    pub async fn use_invitation(
+        &self,
+        context: &Context,
+        text: &str,
+        action: LinkAction,
+    ) -> Result<Indexed<ShownInvitation>, Failure> {
+        // A link that is not valid fills no log.
+        self.invitation(text).await?;
+        let (token, now_ms) = (parse(text)?, self.now_ms());
+        let key = format!("{:?} {}", token.meeting, token.number);
+        self.invitation_links
+            .check(&key, now_ms)
+            .map_err(too_many)?;
+        self.invitation_links.failed(&key, now_ms);
+        let command = MeetingCommand::UseInvitation {
+            since: Since,
+            token,
+            action,
+        };
+        self.propose(Actor::System, &Write::unkeyed(context), command.into())
+            .await?;
+        self.invitation(text).await
+    }
+}
+
+fn show(view: &ReadView<'_>, token: InvitationToken) -> Option<ShownInvitation> {
+    let mut dates = query::invitation(view.store, token);
+    dates.sort_by_key(|it| it.booking.interval.starts());
+    let attendee = dates.last()?.attendee.clone();
+    let account = attendee.user.and_then(|it| query::user(view.store, it));
+    // The link went to the listed address, which the account may have left since.
+    let is_verified = account
+        .is_some_and(|it| it.email_verified_at.is_some() && it.email == attendee.person.email);
+    dates.retain(|it| it.attendee.state != Attendance::Removed);
+    let ending = match dates.last() {
+        None => Ending::Uninvited,
+        Some(last) if last.booking.is_active() => Ending::Over,
+        Some(_) => Ending::Cancelled,
+    };
+    dates.retain(|it| it.is_to_come(view.now));
+    let next = dates.first().map(|it| it.booking.clone());
+    let outside = attendee.person.email.filter(|_| attendee.user.is_none());
+    let with_details = |it: InvitedDate| {
+        let details = view.details(&it.booking, Reader::Invitee { is_verified });
+        (it, details)
+    };
+    Some(ShownInvitation {
+        ending: next.is_none().then_some(ending),
+        host: next
+            .as_ref()
+            .and_then(|it| host_name(view, it, is_verified)),
+        space: next
+            .and_then(|it| query::space(view.store, it.space))
+            .map(|it| it.details),
+        dates: dates.into_iter().map(with_details).collect(),
+        gets_emails: outside.map(|it| !query::has_opted_out(view.store, &it)),
+        now: view.now,
+    })
+}
