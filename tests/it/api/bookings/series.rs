@@ -301,7 +301,7 @@ async fn invalid_series_names_its_errors() {
             "out_of_range",
         ),
         (
-            with(json!({"until": "2026-04-12"})),
+            with(json!({"until": "2026-06-17"})),
             "/until",
             "out_of_range",
         ),
@@ -319,7 +319,7 @@ async fn invalid_series_names_its_errors() {
         ),
         (with(json!({"except": ["noon"]})), "/except/0", "malformed"),
         (
-            with(json!({"except": vec!["2026-03-04"; 41]})),
+            with(json!({"except": vec!["2026-03-04"; 107]})),
             "/except",
             "out_of_range",
         ),
@@ -335,7 +335,7 @@ async fn invalid_series_names_its_errors() {
         ),
         (ruled("FREQ=YEARLY;COUNT=2"), "/rrule", "unsupported"),
         (ruled("FREQ=DAILY"), "/rrule", "malformed"),
-        (ruled("FREQ=DAILY;COUNT=41"), "/rrule", "out_of_range"),
+        (ruled("FREQ=DAILY;COUNT=107"), "/rrule", "out_of_range"),
         (ruled("FREQ=DAILY;COUNT=0"), "/rrule", "out_of_range"),
         (
             ruled("FREQ=WEEKLY;INTERVAL=52;COUNT=3"),

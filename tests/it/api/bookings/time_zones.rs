@@ -31,6 +31,7 @@ pub(super) fn space(zone: &str, (opens, closes): (u16, u16), slot_minutes: u16) 
             open: true,
             visibility: mesto_booking::format::Added(None),
             questions: Default::default(),
+            address: Default::default(),
         },
         schedule_revision: 1,
         created_at: Instant::EPOCH,

@@ -1,11 +1,8 @@
 //! Replays members' emails into a calendar by the rules of iTIP (RFC 5546), and compares it with their bookings.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    sync::Arc,
-};
+use std::{collections::BTreeSet, sync::Arc};
 
-use icalendar::parser::{Component, Property, read_calendar, unfold};
+use icalendar::parser::{read_calendar, unfold};
 use jiff::Timestamp;
 use mesto_booking::query;
 use mesto_service::mail::Email;
@@ -13,6 +10,7 @@ use serde_json::{Value, json};
 
 use super::{
     Leader,
+    calendar_app::{CalendarApp, field},
     outages::{BAD_LOGIN, Relay},
     pass,
 };
@@ -23,56 +21,27 @@ const NAMES: [&str; 3] = ["anna", "boris", "vera"];
 /// A start, an end and a summary.
 type Entry = (String, String, String);
 
-fn value<'a>(properties: &'a [Property<'_>], name: &str) -> Option<&'a str> {
-    let found = properties.iter().find(|property| property.name == name);
-    found.map(|property| property.val.as_str())
-}
-
-fn field(event: &Component<'_>, name: &str) -> String {
-    value(&event.properties, name).expect(name).to_owned()
-}
-
 /// The calendar of a program that gets these emails. If `in_order`, a cancellation must find its event.
 pub(crate) fn replay<'a>(
     emails: impl Iterator<Item = &'a Email>,
     in_order: bool,
 ) -> BTreeSet<Entry> {
-    let mut events = BTreeMap::<String, (u32, Option<Entry>)>::new();
-    for (text, method) in emails.filter_map(|email| email.calendar.as_ref()) {
-        let text = unfold(text);
-        let calendar = read_calendar(&text).expect("iCalendar");
-        assert_eq!(value(&calendar.properties, "METHOD"), Some(*method));
-        assert_eq!(value(&calendar.properties, "X-WR-CALNAME"), None);
-        // Outlook reads only the first event of an email, and takes no RDATE.
-        let [event] = &calendar.components[..] else {
-            panic!("not one event: {text}");
-        };
-        for name in ["RRULE", "RDATE", "RECURRENCE-ID"] {
-            assert_eq!(value(&event.properties, name), None);
-        }
-        for name in ["ORGANIZER", "ATTENDEE"] {
-            assert!(field(event, name).starts_with("mailto:"), "{text}");
-        }
-        let uid = field(event, "UID");
-        let sequence = field(event, "SEQUENCE").parse().expect("a number");
-        let entry = (
-            field(event, "DTSTART"),
-            field(event, "DTEND"),
-            field(event, "SUMMARY"),
-        );
-        let entry = (*method == "REQUEST").then_some(entry);
-        let known = events.get(&uid);
+    let mut app = CalendarApp::default();
+    for email in emails {
+        let is_cancel = email
+            .calendar
+            .as_ref()
+            .is_some_and(|(_, method)| *method == "CANCEL");
         assert!(
-            !in_order || entry.is_some() || known.is_some(),
-            "cancels an unknown event: {text}"
+            app.take(email) || !is_cancel || !in_order,
+            "cancels an unknown event: {}",
+            email.text
         );
-        if known.is_none_or(|(before, _)| *before < sequence) {
-            events.insert(uid, (sequence, entry));
-        }
     }
-    events
-        .into_values()
-        .filter_map(|(_, entry)| entry)
+    let utc = |at: Timestamp| at.strftime("%Y%m%dT%H%M%SZ").to_string();
+    app.occurrences()
+        .into_iter()
+        .map(|it| (utc(it.starts), utc(it.ends), it.summary))
         .collect()
 }
 

@@ -1,6 +1,7 @@
 //! Booking emails: what is sent, and the outbox across changes of leader.
 
 mod branding;
+pub(crate) mod calendar_app;
 pub(crate) mod calendars;
 mod contents;
 mod floods;

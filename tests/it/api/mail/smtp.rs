@@ -25,6 +25,8 @@ pub(super) fn email() -> Email {
         text: "Hello".to_owned(),
         html: "Hello".to_owned(),
         calendar: None,
+        reply_to: None,
+        unsubscribe: None,
         logo: None,
         at: Instant::from_ms(START_MS),
     }

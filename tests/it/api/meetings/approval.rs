@@ -91,7 +91,8 @@ async fn staff_approve_only_what_they_have_seen() {
     for (hours, approval) in [
         ((10, 12), "approved"),
         ((10, 13), "pending"),
-        ((10, 12), "pending"),
+        ((10, 12), "approved"),
+        ((11, 13), "pending"),
     ] {
         assert_eq!(
             succeeded(club.try_move("anna", id, "03-03", hours).await)["approval"],
@@ -99,7 +100,7 @@ async fn staff_approve_only_what_they_have_seen() {
             "{hours:?}"
         );
     }
-    succeeded(club.call("desk", post(&path(&request, "/approve"))).await);
+    succeeded(club.call("desk", post(&path(&request, "/decline"))).await);
     club.go_to("03-03", 11).await;
     club.try_move("anna", id, "03-03", (10, 13))
         .await

@@ -85,7 +85,7 @@ async fn an_attendee_sees_and_declines_but_changes_nothing() {
     assert_eq!(attending("vera").await, json!([]));
     for (name, call) in [
         ("boris", post(&path(&booking, "/cancel"))),
-        ("boris", post(&path(&booking, "/check-in"))),
+        ("vera", post(&path(&booking, "/check-in"))),
         (
             "boris",
             patch(&path(&booking, "")).json(&attendees(&["vera"])),
@@ -288,7 +288,7 @@ async fn a_new_title_is_emailed_to_members_unless_it_could_advertise() {
 }
 
 #[tokio::test]
-async fn undo_keeps_to_the_limit_on_emails_and_to_the_capacity() {
+async fn undo_tells_the_attendees_and_keeps_to_the_capacity() {
     let club = club().await;
     club.set_capacity(20).await;
     let outsiders = attendees(&["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"]);
@@ -307,8 +307,10 @@ async fn undo_keeps_to_the_limit_on_emails_and_to_the_capacity() {
         let shown = succeeded(club.call("anna", get(&path(&booking, ""))).await);
         assert_eq!(shown["status"] == "active", capacity == 20);
     }
-    // Two invitations each are within the limit, and each has its cancellation.
-    assert_eq!(emails.iter().filter(|it| it.to == email("a")).count(), 4);
+    // The fourth cancellation within a minute waits.
+    assert_eq!(super::calendar_of(&emails, "a"), ["03-03 09:00"]);
+    club.deliver(&mut emails).await;
+    assert_eq!(super::calendar_of(&emails, "a"), [""; 0]);
 }
 
 #[tokio::test]

@@ -55,7 +55,7 @@ async fn a_door_admits_the_people_of_certain_bookings_and_checks_them_in() {
     ] {
         assert_eq!(allowed(&club, &door, name).await, is_allowed, "{name}");
         let shown = succeeded(club.call("anna", get(&path(&booking, ""))).await);
-        assert_eq!(shown["checked_in_at"].is_null(), name != "anna", "{name}");
+        assert!(shown["checked_in_at"].is_string(), "{name}");
         // As for an outsider, so that the organiser cannot tell them apart.
         assert!(shown["attendees"][0]["arrived_at"].is_string());
     }

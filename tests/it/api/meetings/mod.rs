@@ -6,7 +6,11 @@ mod devices;
 mod named_addresses;
 mod public_requests;
 mod questions;
+mod replies;
+mod room_feeds;
 mod series;
+mod waiting_changes;
+mod weekly;
 
 use std::{sync::Arc, time::Duration};
 
@@ -112,4 +116,33 @@ pub(crate) fn path(booking: &Value, suffix: &str) -> String {
         "/api/v1/bookings/{}{suffix}",
         booking["id"].as_str().expect("an id")
     )
+}
+
+/// Invites these people, by the names of their addresses.
+fn people(names: &[&str]) -> Value {
+    Value::from_iter(names.iter().map(|it| json!({"email": email(it)})))
+}
+
+/// The emails to one person.
+fn to<'a>(emails: &'a [Email], name: &str) -> Vec<&'a Email> {
+    emails.iter().filter(|it| it.to == email(name)).collect()
+}
+
+/// The token of the link in a person's last email.
+fn token_of(emails: &[Email], name: &str) -> String {
+    let text = &to(emails, name).last().expect("an email").text;
+    let (_, rest) = text.split_once("token=").expect("a link");
+    rest.split_whitespace().next().expect("a token").to_owned()
+}
+
+/// The local starts of the dates in a person's calendar.
+fn calendar_of(emails: &[Email], name: &str) -> Vec<String> {
+    let dates = super::mail::calendar_app::CalendarApp::of(&email(name), emails).occurrences();
+    let local = |it: jiff::Timestamp| {
+        it.in_tz("Europe/Berlin")
+            .expect("a zone")
+            .strftime("%m-%d %H:%M")
+            .to_string()
+    };
+    dates.into_iter().map(|it| local(it.starts)).collect()
 }

@@ -229,13 +229,8 @@ async fn a_series_that_moves_to_new_questions_keeps_each_dates_answers() {
         .form(&action)
         .fill("desk", &club.room);
     let asked = browser.submit(&form).await.form(&action);
-    assert_eq!(
-        browser
-            .submit(&asked.fill("answers/lunches", "3"))
-            .await
-            .status,
-        303
-    );
+    let sent = browser.submit(&asked.fill("answers/lunches", "3")).await;
+    assert_eq!(sent.status, 303, "{}", sent.text);
     assert_eq!(
         newest(&club, "anna").await["answers"],
         json!({"purpose": "Review", "lunches": 3})

@@ -291,3 +291,57 @@ async fn approving_and_expiry_have_one_winner() {
     // Nobody has approved the last request, so it shows that the others were near their expiry.
     assert_eq!(decided(RACES).await["approval"], "declined");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_approved_time_and_a_waiting_change_are_never_given_twice() {
+    let (cluster, rooms) = with_rooms(1, json!({"approval": true})).await;
+    let (anna, boris) = (
+        cluster.person("anna").await.token,
+        cluster.person("boris").await.token,
+    );
+    let (nodes, nothing, cells) = (
+        cluster.ids(),
+        json!({}),
+        cluster.cells("house", 2, &anna).await,
+    );
+    for round in 0..9 {
+        let [old, new] = [0, 1]
+            .map(|it| json!({"desk": rooms[0], "starts_at": cells[2 * round + it].starts_at}));
+        let booking = cluster.post(1, "/bookings", &anna, &old).await.body;
+        cluster
+            .post(1, &path(&booking, "/approve"), OPERATOR, &nothing)
+            .await;
+        let [one, two, three] = [0, 1, 2].map(|it| nodes[(round + it) % 3]);
+        let own = path(&booking, "");
+        let moved = cluster
+            .call(one, Method::PATCH, &own, Some(&anna), None, Some(&new))
+            .await;
+        assert_eq!(moved.expect("a response").body["approval"], "pending");
+        let verbs = [
+            ["/approve", "/decline"],
+            ["/decline", "/approve"],
+            ["/decline", "/cancel"],
+        ][round / 3]
+            .map(|it| path(&booking, it));
+        let (_, _, took_old, took_new) = tokio::join!(
+            cluster.post(one, &verbs[0], OPERATOR, &nothing),
+            cluster.post(two, &verbs[1], OPERATOR, &nothing),
+            cluster.post(three, "/bookings", &boris, &old),
+            cluster.post(two, "/bookings", &boris, &new),
+        );
+        let now = cluster.get(three, &own, &anna).await.body;
+        assert!(
+            now["approved_as"].is_null()
+                && (now["status"] == "active" || verbs[1].ends_with("cancel")),
+            "{now}"
+        );
+        for (wanted, took) in [(&old, took_old), (&new, took_new)] {
+            let is_annas = now["status"] == "active"
+                && (now["starts_at"] == booking["starts_at"]) == (*wanted == old);
+            // Whichever time Anna does not have is free for Boris by now.
+            let has = took.status == 201
+                || cluster.post(one, "/bookings", &boris, wanted).await.status == 201;
+            assert_ne!(has, is_annas, "{wanted} {now}");
+        }
+    }
+}
