@@ -4,7 +4,8 @@ use futures_util::future::LocalBoxFuture;
 
 use super::{
     Checked, administration, bookings, changes, devices, emails, exceptions, files, front_desk,
-    managers, meetings, memberships, offers, page_offers, rights, totals, webhooks, world::World,
+    invitations, managers, meetings, memberships, offers, page_offers, rights, totals, webhooks,
+    world::World,
 };
 
 type Action = for<'a> fn(&'a mut World) -> LocalBoxFuture<'a, Checked>;
@@ -72,6 +73,11 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     2 meetings::expect_visitor,
     10 meetings::ask_as_outsider,
     10 meetings::change_series,
+    16 invitations::book_meeting,
+    12 invitations::revise_series,
+    8 invitations::use_link,
+    3 invitations::accept,
+    2 invitations::follow_room,
     8 devices::use_display,
     5 devices::use_door,
 ];

@@ -46,7 +46,8 @@ pub(super) async fn book_series(world: &mut World) -> Checked {
         world.pick_interval(),
     );
     let until = world.date_of(interval.starts()) + 2.days();
-    let body = json!({"desk": desk.id.to_string(), "every": "day", "until": until.to_string()});
+    let people = super::invitations::invitees(world, desk.kind());
+    let body = json!({"desk": desk.id.to_string(), "every": "day", "until": until.to_string(), "attendees": people});
     world
         .call(who, "POST /bookings/series", merged(body, span(interval)))
         .await

@@ -70,10 +70,19 @@ fn sum(taken: &Taken, wanted: impl Fn(UserId, Month, AllowanceKey, Cover) -> boo
     found.map(|(_, quantity)| quantity).sum()
 }
 
+/// The bookings, of which one with a waiting change counts with its longer time, or with both for different allowances.
+pub(super) fn as_charged(world: &World) -> Vec<Booking> {
+    world
+        .bookings()
+        .into_iter()
+        .flat_map(Booking::as_charged)
+        .collect()
+}
+
 /// Runs after every step.
 pub(super) fn recount(world: &mut World) -> Checked {
     terms::follow(world);
-    let (all, charges_no_shows) = (world.bookings(), world.has(Feature::ChargeNoShows));
+    let (all, charges_no_shows) = (as_charged(world), world.has(Feature::ChargeNoShows));
     for booking in all.iter().filter(|it| it.released_at.is_some()) {
         let no_shows = &mut world.history.no_shows;
         no_shows.entry(booking.id).or_insert(charges_no_shows);

@@ -1,6 +1,10 @@
 //! Law 3: a person who was told of a booking is told of its changes, and the last email describes its state.
 
-use std::{collections::BTreeMap, sync::Arc, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+    time::Duration,
+};
 
 use mesto_booking::{
     Instant, accounts::account::UserStatus, bookings::booking::Booking,
@@ -12,11 +16,18 @@ use super::{
     Checked, Law,
     world::{World, email, timestamp},
 };
-use crate::api::mail::{Leader, MockTransport};
+use crate::api::mail::{Leader, MockTransport, calendar_app::CalendarApp};
 
 /// The last email about each booking that each address got.
 #[derive(Default)]
-pub(super) struct Inbox(BTreeMap<(String, String), Email>);
+pub(super) struct Inbox(BTreeMap<(String, String), Email>, pub(super) Calendars);
+
+/// The calendar of each address, and the token of the last invitation that it got.
+#[derive(Default)]
+pub(super) struct Calendars {
+    apps: BTreeMap<String, CalendarApp>,
+    pub(super) tokens: BTreeMap<String, String>,
+}
 
 fn property<'a>(email: &'a Email, name: &str) -> Option<&'a str> {
     let (calendar, _) = email.calendar.as_ref()?;
@@ -37,19 +48,39 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
     for sent in sent {
         let holds = !sent.text.contains("Reason: ")
             || property(&sent, "METHOD") == Some("CANCEL")
-            || sent.subject.starts_with("Booking cancelled");
+            || [
+                "Booking cancelled",
+                "Request declined",
+                "Change not approved",
+            ]
+            .iter()
+            .any(|it| sent.subject.starts_with(it));
         Law::Emails.require(
             holds,
             "an email has the reason of a later cancellation",
             &sent.text,
         )?;
-        if let Some((booking, _)) = property(&sent, "UID").and_then(|uid| uid.split_once('.')) {
+        let calendars = &mut world.inbox.1;
+        calendars
+            .apps
+            .entry(sent.to.clone())
+            .or_default()
+            .take(&sent);
+        if let Some((_, rest)) = sent.text.split_once("/attendance?token=") {
+            calendars.tokens.insert(
+                sent.to.clone(),
+                rest.chars().take_while(|it| !it.is_whitespace()).collect(),
+            );
+        }
+        let id = property(&sent, "UID").and_then(|uid| uid.split_once('.'));
+        if let Some((booking, _)) = id.filter(|(id, _)| id.starts_with("bkg_")) {
             world
                 .inbox
                 .0
                 .insert((booking.to_owned(), sent.to.clone()), sent);
         }
     }
+    check_series(world)?;
     for ((id, to), last) in &world.inbox.0 {
         let booking = world
             .app
@@ -83,6 +114,89 @@ pub(super) async fn read_mail(world: &mut World) -> Checked {
             if is_guest { "guest" } else { "member" }
         );
         Law::Emails.require(host_knows, kind, (to, &last.subject, shown.text))?;
+    }
+    Ok(())
+}
+
+/// Each calendar that has a series has exactly its recipient's dates, and nobody's has a date twice.
+fn check_series(world: &World) -> Checked {
+    let all = world.bookings();
+    for (address, app) in &world.inbox.1.apps {
+        for (uid, (_, shown)) in app.events.iter().filter(|(uid, _)| uid.starts_with("srs_")) {
+            let dates = Vec::from_iter(
+                all.iter()
+                    .filter(|it| it.series.is_some_and(|id| uid.starts_with(&id.to_string()))),
+            );
+            let host = dates
+                .iter()
+                .find_map(|it| world.name_of(it.user))
+                .map(|name| world.user(name));
+            let Some(host) = host
+                .and_then(|it| it.email)
+                .filter(|_| dates.iter().all(|it| !it.is_anonymous()))
+            else {
+                continue;
+            };
+            let listed = |it: &Booking| {
+                let attendees = world.app.look(|store| query::attendees(store, it));
+                attendees.into_iter().find(|it| {
+                    it.person
+                        .email
+                        .as_ref()
+                        .is_some_and(|it| it.as_str() == address)
+                })
+            };
+            let is_host = host.as_str() == address;
+            // An attendee who is on no date has been erased.
+            if !is_host && dates.iter().all(|it| listed(it).is_none()) {
+                continue;
+            }
+            let own = dates.iter().filter(|it| {
+                it.is_active() && (is_host || listed(it).is_some_and(|it| it.is_invited()))
+            });
+            let is_tentative = |it: &Booking| it.is_pending() || it.unavailable.0.is_some();
+            let own = own.map(|it| {
+                (
+                    timestamp(it.interval.starts()),
+                    timestamp(it.interval.ends()),
+                    is_tentative(it),
+                )
+            });
+            // The attendees of a past date are erased in time, and its event stays.
+            let is_ahead = |it: &(_, _, _)| is_host || it.1 > timestamp(world.now());
+            let own = BTreeSet::from_iter(own.filter(is_ahead));
+            let shown = BTreeSet::from_iter(
+                shown
+                    .iter()
+                    .map(|it| (it.starts, it.ends, it.is_tentative))
+                    .filter(is_ahead),
+            );
+            world.coverage.note(
+                "email of",
+                if is_host {
+                    "a series"
+                } else {
+                    "an invitation to a series"
+                },
+            );
+            Law::Emails.require(
+                own == shown,
+                "a calendar has other dates than its series",
+                (address, &own, &shown),
+            )?;
+        }
+        let series_date = all.iter().find(|it| {
+            it.series.is_some()
+                && app
+                    .events
+                    .keys()
+                    .any(|uid| uid.starts_with(&it.id.to_string()))
+        });
+        Law::Emails.require(
+            series_date.is_none(),
+            "a date of a series is an event of its own",
+            (address, series_date),
+        )?;
     }
     Ok(())
 }
@@ -151,5 +265,7 @@ fn describes(world: &World, email: &Email, booking: &Booking) -> bool {
         && has_time("DTSTART", booking.interval.starts())
         && has_time("DTEND", booking.interval.ends())
         && (is_past && desk.label.as_str().starts_with("F-")
-            || email.subject.contains(&format!(": {}, ", desk.label)))
+            || [':', '·']
+                .iter()
+                .any(|mark| email.subject.contains(&format!("{mark} {}, ", desk.label))))
 }

@@ -42,6 +42,7 @@ pub(super) async fn seat_and_undo(world: &mut World) -> Checked {
         guest: Some(guest),
         answers: Default::default(),
         attendees: Default::default(),
+        description: Default::default(),
     };
     let details = NewDetails {
         info,

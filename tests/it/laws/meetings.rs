@@ -1,7 +1,8 @@
 //! Approval, attendees, visitors, requests from the public and changes of a series, held to laws 1 and 6.
 
 use mesto_booking::{
-    bookings::booking::Booking, meetings::approval::Approval, query, spaces::layout::DeskKind,
+    bookings::booking::Booking, instant::HOUR_MS, meetings::approval::Approval, query,
+    spaces::layout::DeskKind,
 };
 use serde_json::{Value, json};
 
@@ -23,6 +24,27 @@ pub(super) fn check_approvals(world: &mut World) -> Checked {
         let waits = it.checked_in_at.is_none() && it.interval.starts() > world.now();
         Law::Rights.require(waits && it.is_active(), "a pending booking is used", it)?;
     }
+    for approved in world.pending.iter().filter_map(Booking::as_approved) {
+        let others = bookings
+            .iter()
+            .filter(|it| it.is_active() && it.id != approved.id);
+        let mut others = others
+            .flat_map(|it| [Some(it.clone()), it.as_approved()])
+            .flatten();
+        let is_same_person = |it: &Booking| {
+            (it.occupant(), it.kind()) == (approved.user, approved.kind()) && !approved.is_guest()
+        };
+        let other = others.find(|it| {
+            it.interval.overlaps(approved.interval)
+                && (it.desk == approved.desk || is_same_person(it))
+        });
+        world.coverage.note("approval", "a change waits");
+        Law::Rights.require(
+            other.is_none(),
+            "an approved time is given away",
+            (&approved, other),
+        )?;
+    }
     for old in before {
         let new = bookings
             .iter()
@@ -30,7 +52,15 @@ pub(super) fn check_approvals(world: &mut World) -> Checked {
             .expect("it stays");
         // A move may end at a desk that needs no approval.
         let has_left = new.approval.0.is_none() && !needs_approval(world, new);
-        let holds = new.is_pending() || !new.is_active() || has_left;
+        // A waiting change may return to what was approved.
+        let approved = old.as_approved();
+        let has_returned = approved
+            .as_ref()
+            .is_some_and(|it| it.desk == new.desk && it.interval.covers(new.interval));
+        let is_lost = approved.is_some()
+            && matches!(new.approval.0, Some(Approval::Declined | Approval::Expired));
+        Law::GivingBack.require(!is_lost, "an approved booking is lost with its change", new)?;
+        let holds = new.is_pending() || !new.is_active() || has_left || has_returned;
         Law::Rights.require(holds, "a request is approved by nobody", new)?;
     }
     Ok(())
@@ -49,14 +79,29 @@ pub(super) async fn decide(world: &mut World) -> Checked {
     let Some(booking) = world.pick_booking(Booking::is_pending) else {
         return Ok(());
     };
-    let request = format!("POST /bookings/{}/{verb}", booking.id);
+    let series = booking.series.filter(|_| world.rng.chance(0.5));
+    let request = match series {
+        Some(series) => format!("POST /bookings/series/{series}/{verb}"),
+        None => format!("POST /bookings/{}/{verb}", booking.id),
+    };
     let response = world.call(who, request, Value::Null).await?;
     if !response.status.is_success() {
         return Ok(());
     }
-    world.pending.retain(|it| it.id != booking.id);
+    let is_meant = |it: &&Booking| it.id == booking.id || series.is_some() && it.series == series;
+    let decided = Vec::from_iter(
+        world
+            .pending
+            .iter()
+            .filter(is_meant)
+            .filter(|it| world.manages(who, it))
+            .map(|it| it.id),
+    );
+    world
+        .pending
+        .retain(|it| !decided.contains(&it.id) || verb == "decline");
     Law::Rights.require(
-        world.manages(who, &booking),
+        series.is_some() || !decided.is_empty(),
         "a member decides a request",
         who,
     )
@@ -192,7 +237,7 @@ pub(super) async fn ask_as_outsider(world: &mut World) -> Checked {
     Law::Offers.require(
         made.body["approval"] == "pending",
         "an accepted request is not confirmed",
-        made.text,
+        &made.text,
     )?;
     if world.rng.one_in(3) {
         let gone = world
@@ -202,6 +247,23 @@ pub(super) async fn ask_as_outsider(world: &mut World) -> Checked {
             gone.body["status"] == "cancelled",
             "withdrawing a request is refused",
             gone.text,
+        )?;
+    } else if interval.starts().ms_since(world.now()) < 6 * HOUR_MS && world.has(Feature::CheckIn) {
+        let approved = world
+            .call(
+                "operator",
+                format!("POST /bookings/{}/approve", text(&made.body["id"])),
+                Value::Null,
+            )
+            .await?;
+        world.wait_until(interval.starts()).await;
+        let came = world
+            .call("", "POST /requests/check-in", json!({"token": token}))
+            .await?;
+        Law::Offers.require(
+            came.status.is_success(),
+            "an approved requester cannot check in",
+            (approved.text, came.text),
         )?;
     }
     Ok(())
@@ -243,6 +305,16 @@ pub(super) async fn change_series(world: &mut World) -> Checked {
 
 /// A member's change needs a new approval exactly if it adds something.
 pub(super) fn check_change(world: &World, who: &str, old: &Booking, new: &Booking) -> Checked {
+    if old
+        .as_approved()
+        .is_some_and(|it| it.desk == new.desk && it.interval.covers(new.interval))
+    {
+        return Law::GivingBack.require(
+            !new.is_pending(),
+            "taking a change back needs approval",
+            new,
+        );
+    }
     if new.desk == old.desk && old.interval.covers(new.interval) {
         let holds = old.approval.0.map(Approval::name) == new.approval.0.map(Approval::name);
         return Law::GivingBack.require(holds, "giving back changes the approval", new);

@@ -18,6 +18,7 @@ mod features;
 mod files;
 mod forms;
 mod front_desk;
+mod invitations;
 mod managers;
 mod meetings;
 mod memberships;

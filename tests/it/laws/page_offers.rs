@@ -10,7 +10,7 @@ use crate::{
 };
 
 /// `None` for a member who cannot sign in.
-async fn browser_of(app: &Fixture, name: Name) -> Option<Browser<'_>> {
+pub(super) async fn browser_of(app: &Fixture, name: Name) -> Option<Browser<'_>> {
     let mut browser = Browser::new(app);
     let form = browser.open("/sign-in").await.form("/sign-in");
     let response = browser

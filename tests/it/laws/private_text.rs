@@ -17,8 +17,10 @@ use crate::{
 };
 
 /// Each mark, and who may read it beside Ann and the staff of her space.
-const MARKS: [(&str, &[&str]); 9] = [
-    ("qtitle", &["attendee"]),
+const MARKS: [(&str, &[&str]); 10] = [
+    // Ann is in a team, so her outside attendee gets her text.
+    ("qtitle", &["attendee", "qclientbox"]),
+    ("qagenda", &["attendee", "qclientbox"]),
     ("qanswer", &[]),
     ("qclientname", &[]),
     ("qclientbox", &["qclientbox"]),
@@ -108,7 +110,7 @@ impl Marked {
             json!({"starts_at": at(13), "seats": [{"desk": room, "email": ann}, {"desk": desk}]});
         let group = self.write("organiser", "/bookings/group", group).await;
         bookings.push(group["bookings"][0].clone());
-        let texts = json!({"title": "qtitle", "answers": {"purpose": "qanswer"}, "attendees": [
+        let texts = json!({"title": "qtitle", "description": "qagenda", "answers": {"purpose": "qanswer"}, "attendees": [
             {"name": "qclientname", "email": email("qclientbox")}, {"email": email("attendee")}]});
         for booking in &bookings {
             self.ids.extend(booking["id"].as_str().map(str::to_owned));
@@ -182,7 +184,13 @@ impl Marked {
             let feed = app
                 .succeeds(post("/api/v1/me/calendar-token").token(own))
                 .await;
-            paths.extend(feed["path"].as_str().map(str::to_owned));
+            let room = post(&format!("/api/v1/desks/{}/calendar-token", self.club.room));
+            let room = app.succeeds(room.token(own)).await;
+            paths.extend(
+                [feed, room]
+                    .iter()
+                    .filter_map(|it| it["path"].as_str().map(str::to_owned)),
+            );
             browser = Browser::signed_in_as(app, &email(name)).await;
         }
         for path in paths {

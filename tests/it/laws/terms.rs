@@ -108,6 +108,9 @@ pub(super) fn present_zone(world: &World, booking: &Booking) -> TimeZone {
 
 /// The time zone by whose dates a booking counts.
 pub(super) fn zone_of(world: &World, booking: &Booking) -> TimeZone {
-    let known = world.history.zones.get(&booking.id);
+    // The approved place of a waiting change has another start.
+    let known = world.history.zones.get(&booking.id).filter(|(starts, _)| {
+        *starts == booking.interval.starts() && booking.interval.starts() <= world.now()
+    });
     known.map_or_else(|| present_zone(world, booking), |(_, zone)| zone.clone())
 }

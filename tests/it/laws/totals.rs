@@ -25,24 +25,29 @@ fn sum(numbers: &Value) -> u64 {
 
 pub(super) async fn recount(world: &mut World) -> Checked {
     let (all, main) = (world.bookings(), world.space().id);
+    let charged = super::charges::as_charged(world);
     world.log.push("recount".to_owned());
     for first in [Date::constant(2026, 3, 1), Date::constant(2026, 4, 1)] {
         let month = first.strftime("%Y-%m").to_string();
         let month_of = |it: &Booking| month_in(first, &zone_of(world, it));
-        let within = BTreeMap::from_iter(all.iter().map(|it| (it.id, month_of(it))));
-        let count_minutes = |has_waived: bool, wanted: &dyn Fn(&Booking) -> bool| -> u64 {
-            let counted = all.iter().filter(|it| it.is_active() && wanted(it));
-            let parts = counted.filter_map(|it| {
-                let time = if has_waived {
-                    Some(it.interval)
-                } else {
-                    unwaived(it)
-                };
-                time?.intersection(within[&it.id])
-            });
-            parts.map(|part| part.length_ms() / MINUTE_MS).sum()
-        };
-        let minutes = |wanted: &dyn Fn(&Booking) -> bool| count_minutes(true, wanted);
+        let within = BTreeMap::from_iter(
+            all.iter()
+                .chain(&charged)
+                .map(|it| ((it.id, it.space), month_of(it))),
+        );
+        let count_minutes =
+            |all: &[Booking], has_waived: bool, wanted: &dyn Fn(&Booking) -> bool| -> u64 {
+                let counted = all.iter().filter(|it| it.is_active() && wanted(it));
+                let parts = counted.filter_map(|it| {
+                    let time = if has_waived {
+                        Some(it.interval)
+                    } else {
+                        unwaived(it)
+                    };
+                    time?.intersection(within[&(it.id, it.space)])
+                });
+                parts.map(|part| part.length_ms() / MINUTE_MS).sum()
+            };
         let mut usages = vec![
             world
                 .get("operator", format!("/admin/usage?month={month}"))
@@ -82,7 +87,7 @@ pub(super) async fn recount(world: &mut World) -> Checked {
             };
             let (shown, counted) = (
                 rows.map(of_row).sum::<u64>(),
-                count_minutes(false, &|it| payer(it) == id),
+                count_minutes(&charged, false, &|it| payer(it) == id),
             );
             Law::Totals.require(
                 shown == counted,
@@ -92,7 +97,7 @@ pub(super) async fn recount(world: &mut World) -> Checked {
             let plan = world.get(name, format!("/me/plan?month={month}")).await?;
             let (shown, counted) = (
                 &plan.body["booked_minutes"],
-                minutes(&|it| it.occupant() == id),
+                count_minutes(&charged, true, &|it| it.occupant() == id),
             );
             let holds = !plan.status.is_success() || *shown == counted;
             Law::Totals.require(
@@ -103,32 +108,33 @@ pub(super) async fn recount(world: &mut World) -> Checked {
         }
         let path = format!("/admin/spaces/spree/analytics?from={month}&to={month}");
         let total = world.get("operator", path).await?.body["total"].take();
-        let begun = Vec::from_iter(
-            all.iter()
-                .filter(|it| it.space == main && within[&it.id].contains(it.interval.starts())),
-        );
+        let begun = Vec::from_iter(all.iter().filter(|it| {
+            it.space == main && within[&(it.id, it.space)].contains(it.interval.starts())
+        }));
         let count =
             |wanted: fn(&Booking) -> bool| begun.iter().filter(|it| wanted(it)).count() as u64;
         let until_released = begun
             .iter()
             .filter_map(|it| Some(it.released_at?.ms_since(it.interval.starts()) / MINUTE_MS));
-        // The statistics do not divide a booking at the month's end of a former time zone.
-        let has_former_zone = |it: &Booking| zone_of(world, it) != world.time_zone();
-        let whole = begun
+        // The statistics divide a booking only at a month's end of the present time zone, and else count it where it began.
+        let present = month_in(first, &world.time_zone());
+        let in_statistics = all
             .iter()
-            .filter(|it| it.is_active() && has_former_zone(it));
+            .filter(|it| it.space == main && it.is_active())
+            .filter_map(|it| {
+                let is_divided = it.interval.overlaps(present) && !present.covers(it.interval);
+                if is_divided {
+                    it.interval.intersection(present)
+                } else {
+                    begun.contains(&it).then_some(it.interval)
+                }
+            });
+        let booked_minutes: u64 = in_statistics.map(|it| it.length_ms() / MINUTE_MS).sum();
         for (name, counted) in [
             ("bookings", count(|it| it.cancelled_at.is_none())),
             ("cancelled", count(|it| it.cancelled_at.is_some())),
             ("no_shows", count(|it| it.released_at.is_some())),
-            (
-                "minutes",
-                minutes(&|it| it.space == main && !has_former_zone(it))
-                    + whole
-                        .map(|it| it.interval.length_ms() / MINUTE_MS)
-                        .sum::<u64>()
-                    + until_released.sum::<u64>(),
-            ),
+            ("minutes", booked_minutes + until_released.sum::<u64>()),
         ] {
             let kind = format!("the statistics differ from a recount in {name}");
             Law::Totals.require(
