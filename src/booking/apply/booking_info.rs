@@ -40,6 +40,7 @@ impl Entry<'_> {
         for id in ids.iter().take(MAX_ERASED) {
             let booking = self.stored_booking(*id);
             self.erase_booking_info(&booking);
+            self.record_details_changed(&booking);
         }
         ids.len() > MAX_ERASED
     }

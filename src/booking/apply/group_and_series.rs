@@ -214,6 +214,8 @@ impl Entry<'_> {
             size: size_of(&bookings),
             first: Added(first),
             added: Added(None),
+            changed_from: Default::default(),
+            former_weekdays: Default::default(),
         };
         keys::SERIES.save(self.store, &series);
         Ok(Outcome::Series { series, bookings })

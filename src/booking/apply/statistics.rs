@@ -70,6 +70,9 @@ impl Entry<'_> {
             return Ok(Outcome::Done);
         }
         for (id, starts, local) in step.starts.iter().copied() {
+            if format::remembers_approvals(self.stamp.format) {
+                self.commit_approved_start(id, (space, starts), local);
+            }
             // A booking that has moved since was placed by the new time zone.
             let old = keys::BOOKING
                 .get(self.store, id)

@@ -202,7 +202,10 @@ pub fn uses(
     for placement in placements {
         let admission = question.admission(view, placement.interval)?;
         let case = admission.case(question.desk, placement)?;
-        added.extend(case.as_booked());
+        added.extend(
+            case.while_waiting()
+                .unwrap_or_else(|| case.as_booked().collect()),
+        );
         payer = case
             .payer()
             .map(|user| (user, admission.moving().map(Booked::from)));

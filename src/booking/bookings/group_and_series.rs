@@ -76,6 +76,10 @@ pub struct Series {
     pub first: Added<9, LocalDate>,
     /// The bookings that changes have added.
     pub added: Added<9, Vec<BookingId>>,
+    /// The latest time from which it was changed. Added dates continue the bookings from then on.
+    pub changed_from: Added<9, Instant>,
+    /// The weekdays before their last change, which return if staff do not approve it.
+    pub former_weekdays: Added<9, super::recurrence::Weekdays>,
 }
 
 /// Makes a new series one recurring event, and gives each date these details.
@@ -91,6 +95,8 @@ pub struct SeriesDetails {
 /// New weekdays, or a new end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NewDates {
+    /// See [`Series::first`].
+    pub first: LocalDate,
     pub rule: Recurrence,
     /// Those of the change's bookings that are cancelled instead.
     pub dropped: Vec<BookingId>,
@@ -108,12 +114,14 @@ pub struct SeriesChange {
     pub moves: Vec<(BookingId, MoveTo)>,
     /// `Some(None)` removes the titles.
     pub title: Option<Option<Title>>,
-    /// All answers from now on, of each booking in `moves`.
+    /// All answers from now on, of each booking in `moves`, or one list for all.
     pub answers: Added<9, Vec<Vec<Answer>>>,
     pub description: Added<9, Option<Description>>,
     /// The whole list from now on.
     pub attendees: Added<9, Vec<Person>>,
     pub dates: Added<9, NewDates>,
+    /// The list that was edited into `attendees`. With it, each date gets only the difference.
+    pub former_attendees: Added<9, Vec<Person>>,
 }
 
 impl SeriesChange {

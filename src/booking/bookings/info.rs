@@ -39,6 +39,9 @@ pub struct BookingInfo {
     /// The answers that staff have approved, if its user has changed them since.
     #[serde(skip)]
     pub approved_answers: Option<Vec<Answer>>,
+    /// The answers that it had when a waiting change last left its approved desk.
+    #[serde(skip)]
+    pub former_answers: Option<Vec<Answer>>,
 }
 
 /// The details of a new booking.

@@ -1,7 +1,7 @@
 //! The personal text of bookings: titles, guests and reasons for cancelling.
 //!
 //! Key: `0x78`, user 8, booking 8. Value: [`BookingInfo`]. The user comes first, so that erasing an account finds all of it.
-//! The longest texts are in `0xf1` to `0xf3`, by booking.
+//! The longest texts are in `0xf1` to `0xf3` and `0xf8`, by booking.
 
 use super::table::Table;
 use crate::{
@@ -18,6 +18,7 @@ const TABLE: Table<(UserId, BookingId), BookingInfo> = Table::new(0x78);
 const WAIVER_REASON: Table<BookingId, Option<Notice>> = Table::new(0xf1);
 const DESCRIPTION: Table<BookingId, Option<Description>> = Table::new(0xf2);
 const APPROVED_ANSWERS: Table<BookingId, Option<Vec<Answer>>> = Table::new(0xf3);
+const FORMER_ANSWERS: Table<BookingId, Option<Vec<Answer>>> = Table::new(0xf8);
 
 /// A booking's text, which is empty if it has none. A booking that never had any costs no read.
 pub(crate) fn get(store: &dyn Store, booking: &Booking) -> BookingInfo {
@@ -29,6 +30,7 @@ pub(crate) fn get(store: &dyn Store, booking: &Booking) -> BookingInfo {
         info.waiver_reason = WAIVER_REASON.get(store, booking.id).flatten();
         info.description = DESCRIPTION.get(store, booking.id).flatten();
         info.approved_answers = APPROVED_ANSWERS.get(store, booking.id).flatten();
+        info.former_answers = FORMER_ANSWERS.get(store, booking.id).flatten();
     }
     info
 }
@@ -38,7 +40,8 @@ pub(crate) fn put(store: &mut dyn StoreMut, booking: &Booking, info: &BookingInf
     let (id, key) = (booking.id, (booking.user, booking.id));
     let has_more = info.waiver_reason.is_some()
         || info.description.is_some()
-        || info.approved_answers.is_some();
+        || info.approved_answers.is_some()
+        || info.former_answers.is_some();
     if has_more
         || TABLE
             .get(store, key)
@@ -47,6 +50,7 @@ pub(crate) fn put(store: &mut dyn StoreMut, booking: &Booking, info: &BookingInf
         WAIVER_REASON.put_unless_default(store, id, &info.waiver_reason);
         DESCRIPTION.put_unless_default(store, id, &info.description);
         APPROVED_ANSWERS.put_unless_default(store, id, &info.approved_answers);
+        FORMER_ANSWERS.put_unless_default(store, id, &info.former_answers);
     }
     let has_more = Added(has_more.then_some(()));
     TABLE.put_unless_default(
@@ -65,7 +69,7 @@ pub(crate) fn of_user(store: &dyn Store, user: UserId, limit: usize) -> Vec<Book
     entries.into_iter().map(|(id, _)| id).collect()
 }
 
-/// At most `limit` texts of all users, after this one.
+/// At most `limit` texts of all users, after this one. They lack the longest texts, so do not store them again.
 pub(crate) fn after(
     store: &dyn Store,
     after: Option<(UserId, BookingId)>,

@@ -11,6 +11,7 @@ use crate::{
     format::Added,
     ids::{DeskId, HallId, SpaceId, ZoneId},
     instant::{Instant, Interval},
+    memberships::month::Booked,
     spaces::{calendar::LocalStart, desk_kind::DeskKind},
     statistics::Month,
 };
@@ -67,12 +68,12 @@ pub struct ApprovedAs {
     slots: u16,
     zone: Option<ZoneId>,
     kind: Option<DeskKind>,
-    local: LocalStart,
+    pub(crate) local: LocalStart,
     check_in: Option<Interval>,
     checked_in_at: Option<Instant>,
     approval: Option<Approval>,
     unavailable: Option<Unavailable>,
-    waived_minutes: Option<u16>,
+    pub(crate) waived_minutes: Option<u16>,
 }
 
 impl From<&Booking> for ApprovedAs {
@@ -126,22 +127,53 @@ impl Booking {
         approved.map_or(own, |it| own.min(it.interval.starts()))
     }
 
-    /// The bookings that it is charged as. While a change waits, that is the longer of its two times, or both if they count against
-    /// different allowances.
+    /// The bookings that it is charged as. See [`charged_while_waiting`].
     pub fn as_charged(self) -> impl Iterator<Item = Booking> {
         let Some(approved) = self.as_approved() else {
             return [Some(self), None].into_iter().flatten();
         };
-        let allowance = |it: &Booking| (it.kind(), Month::of(it.local.date));
-        let is_shared = allowance(&self) == allowance(&approved);
-        let is_covered = self.kind() == approved.kind() && self.interval.covers(approved.interval);
-        let both = if is_shared && approved.interval.length_ms() > self.interval.length_ms() {
-            [Some(approved), None]
-        } else if is_shared || is_covered || self.is_guest() {
-            [Some(self), None]
-        } else {
-            [Some(self), Some(approved)]
-        };
-        both.into_iter().flatten()
+        let (own, is_held) = charged_while_waiting(Booked::from(&self), Booked::from(&approved));
+        let own = own.map(|it| Booking {
+            interval: it.interval,
+            waived_minutes: Added(Some(it.waived_minutes).filter(|it| *it > 0)),
+            ..self
+        });
+        [own, is_held.then_some(approved)].into_iter().flatten()
     }
+}
+
+/// The part of a waiting change that is charged, and whether its approved place is.
+///
+/// A return to the approved place is never refused, so its date and its length stay charged. Within one allowance, the change is
+/// charged only for the length that it adds, so that a member who has used everything can still ask for another time.
+pub(crate) fn charged_while_waiting(new: Booked, approved: Booked) -> (Option<Booked>, bool) {
+    let allowance = |it: Booked| (it.kind, Month::of(it.local.date));
+    if new.kind == approved.kind && new.interval.covers(approved.interval) {
+        return (Some(new), false);
+    }
+    if allowance(new) != allowance(approved) {
+        // A guest's booking is listed under one time only.
+        return (Some(new), !new.is_guest);
+    }
+    let added_ms = new
+        .interval
+        .length_ms()
+        .saturating_sub(approved.interval.length_ms());
+    if added_ms > 0 && new.local.date == approved.local.date {
+        return (Some(new), false);
+    }
+    let added = Interval::new(
+        new.interval.starts(),
+        new.interval.starts().plus_ms(added_ms),
+    )
+    .ok();
+    let waived_minutes = new.waived_minutes.saturating_sub(approved.waived_minutes);
+    (
+        added.map(|interval| Booked {
+            interval,
+            waived_minutes,
+            ..new
+        }),
+        true,
+    )
 }

@@ -107,6 +107,7 @@ pub fn booking_details(
         waiver_reason,
         description,
         approved_answers,
+        former_answers: _,
         language,
         has_more: _,
     } = keys::booking_info::get(store, &booking);

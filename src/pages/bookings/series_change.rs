@@ -2,7 +2,9 @@
 
 use axum::extract::Path;
 use maud::{Markup, html};
-use mesto_api::bookings::wire::series::SeriesChangeRequest;
+use mesto_api::{
+    bookings::wire::series::SeriesChangeRequest, meetings::wire::attendee::parse_attendees,
+};
 use mesto_booking::{
     bookings::{group_and_series::Series, recurrence::Frequency},
     spaces::layout::{Desk, DeskKind},
@@ -162,7 +164,13 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         answers: crate::meetings::questions::changed(&form),
     };
     let changed = async {
-        let edit = request.parse()?;
+        let mut edit = request.parse()?;
+        // Single dates may have other people than the form has shown.
+        if edit.attendees.is_some() {
+            edit.former_attendees = Some(parse_attendees(&pasted_people::requests(
+                &form.text("was_attendees"),
+            ))?);
+        }
         write(|| {
             ctx.service()
                 .change_series(&caller, &keyed, form.channel(), id, &edit)

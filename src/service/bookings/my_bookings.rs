@@ -226,9 +226,11 @@ impl Places {
         let hall = known(&mut self.halls, booking.hall, |id| {
             query::hall(view.store, id)
         })?;
-        let notice_ms = u64::from(cancel_notice_minutes(view.store, booking)) * MINUTE_MS;
+        let approved = booking.as_approved();
+        let certain = approved.as_ref().unwrap_or(booking);
+        let notice_ms = u64::from(cancel_notice_minutes(view.store, certain)) * MINUTE_MS;
         Some(BookingWithPlace {
-            cancel_deadline: (notice_ms > 0).then(|| booking.interval.starts().minus_ms(notice_ms)),
+            cancel_deadline: (notice_ms > 0).then(|| certain.interval.starts().minus_ms(notice_ms)),
             running: Running::offered(view, booking),
             is_declinable: may_decline(view.judged(), Actor::Member(booking.user), booking),
             desk,

@@ -1,7 +1,7 @@
 //! Changing a series, and cancelling a range of its dates.
 
 use mesto_booking::{
-    Command, Instant, Interval, Placement,
+    Actor, Command, Instant, Interval, Placement,
     bookings::{
         booking::Booking,
         group_and_series::{NewDates, Series, SeriesChange},
@@ -82,6 +82,8 @@ pub struct SeriesEdit {
     pub description: Option<Option<Description>>,
     /// All attendees from now on.
     pub attendees: Option<Vec<Person>>,
+    /// See [`SeriesChange::former_attendees`].
+    pub former_attendees: Option<Vec<Person>>,
     pub weekdays: Option<Weekdays>,
     /// The last date. Later bookings are cancelled, and missing ones are added.
     pub until: Option<LocalDate>,
@@ -196,8 +198,10 @@ fn prepare(
         }
         && edit.until.is_some();
     let former = Vec::from_iter(all.iter().filter(|it| it.is_active() && only_extends));
-    let usual = most_usual(&Vec::from_iter(&reached))
-        .or_else(|| most_usual(&former))
+    let changes_dates = edit.weekdays.is_some() || edit.until.is_some();
+    let usual = (reached.first().filter(|_| !changes_dates))
+        .or_else(|| most_usual(view, &series, &Vec::from_iter(&reached)))
+        .or_else(|| most_usual(view, &series, &former))
         .ok_or_else(|| {
             Failure::field(
                 "/from",
@@ -215,16 +219,16 @@ fn prepare(
             "it must not be before `from`",
         ));
     }
-    let is_reached = |date| {
-        let starts = at_clock(&zone, date, edit.start_minute.unwrap_or(usual.local.minute));
-        starts.is_some_and(|it| it > view.now && it >= from)
+    let start_on = |date| {
+        at_clock(&zone, date, edit.start_minute.unwrap_or(usual.local.minute))
+            .filter(|it| *it > view.now)
     };
     let plan = Present {
         series: &series,
         all: &all,
         reached: &reached,
     }
-    .plan(edit, is_reached)?;
+    .plan(edit, from, start_on)?;
     let part =
         |booking: &Booking, (placement, zone): &(Placement, TimeZoneName), moving| RequestedPart {
             desk: edit.desk.unwrap_or(booking.desk),
@@ -260,18 +264,25 @@ fn prepare(
     let mut dates = None;
     if let Some(plan) = plan {
         let staying = Vec::from_iter(reached.iter().filter(|it| !plan.dropped.contains(&it.id)));
-        let (template, mut added) = (most_usual(&staying).unwrap_or(usual), Vec::new());
+        let (template, mut added) = (
+            most_usual(view, &series, &staying).unwrap_or(usual),
+            Vec::new(),
+        );
         for date in plan.added {
             let to = destination(view, template, edit, Some(date))?;
             parts.push(part(template, &to, None));
             added.push(to.0);
         }
         dates = Some(NewDates {
+            first: plan.first,
             rule: plan.rule,
             dropped: plan.dropped,
             template: template.id,
             added,
         });
+    }
+    if answers.iter().all(|it| Some(it) == answers.first()) {
+        answers.truncate(1);
     }
     let change = SeriesChange {
         answers: Added(has_changed.then_some(answers)),
@@ -282,6 +293,7 @@ fn prepare(
         description: Added(edit.description.clone()),
         attendees: Added(edit.attendees.clone()),
         dates: Added(dates),
+        former_attendees: Added(edit.former_attendees.clone()),
     };
     Ok((
         Command::ChangeSeries {
@@ -292,13 +304,45 @@ fn prepare(
     ))
 }
 
-/// The last of the bookings that have the most common desk and time.
-fn most_usual<'a>(bookings: &[&'a Booking]) -> Option<&'a Booking> {
-    let shape = |it: &Booking| (it.desk, it.local.minute, it.interval.length_ms());
-    bookings
+/// The booking that added dates continue: of those since the last change of the series, the last with the most common place,
+/// title and people.
+fn most_usual<'a>(
+    view: &ReadView<'_>,
+    series: &Series,
+    bookings: &[&'a Booking],
+) -> Option<&'a Booking> {
+    let is_recent = |it: &&Booking| Some(it.interval.starts()) >= series.changed_from.0;
+    let has_recent = bookings.iter().any(is_recent);
+    let shape = |it: &'a Booking| {
+        let invited = Vec::from_iter(
+            query::attendees(view.store, it)
+                .iter()
+                .filter(|it| it.is_invited())
+                .map(|it| it.number),
+        );
+        let title = view.details(it, Actor::Member(it.user)).title;
+        (
+            it,
+            (
+                it.desk,
+                it.local.minute,
+                it.interval.length_ms(),
+                title,
+                invited,
+            ),
+        )
+    };
+    let all = Vec::from_iter(
+        bookings
+            .iter()
+            .copied()
+            .filter(|it| !has_recent || is_recent(it))
+            .map(shape),
+    );
+    let usual = all
         .iter()
-        .copied()
-        .max_by_key(|one| bookings.iter().filter(|it| shape(it) == shape(one)).count())
+        .max_by_key(|(_, one)| all.iter().filter(|(_, it)| it == one).count());
+    usual.map(|(it, _)| *it)
 }
 
 /// A booking's answers after the change. A program replaces them. A form adds those that the new desk asks for, because each date

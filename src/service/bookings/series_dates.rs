@@ -1,11 +1,12 @@
 //! The dates of a series after a change of its weekdays or its end.
 //!
 //! A date that goes moves to a new weekday of its week if there is one, so it keeps its id and its approval. The dates that were
-//! cancelled or left out before do not come back.
+//! cancelled or left out before do not come back, not on another weekday either, and those that were moved singly stay.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use mesto_booking::{
+    Instant,
     bookings::{
         booking::Booking,
         group_and_series::{MAX_OCCURRENCES, Series},
@@ -22,6 +23,7 @@ use super::{
 use crate::Failure;
 
 pub(super) struct DatePlan {
+    pub(super) first: LocalDate,
     pub(super) rule: Recurrence,
     pub(super) dropped: Vec<BookingId>,
     pub(super) moved: BTreeMap<BookingId, LocalDate>,
@@ -36,11 +38,12 @@ pub(super) struct Present<'a> {
 }
 
 impl Present<'_> {
-    /// `None` if the edit leaves the dates alone. `is_reached` says whether a booking on a date would be upcoming and in its range.
+    /// `None` if the edit leaves the dates alone. `start_on` gives the start of a booking on a date, if that is still to come.
     pub(super) fn plan(
         &self,
         edit: &SeriesEdit,
-        is_reached: impl Fn(LocalDate) -> bool,
+        from: Instant,
+        start_on: impl Fn(LocalDate) -> Option<Instant>,
     ) -> Result<Option<DatePlan>, Failure> {
         if edit.weekdays.is_none() && edit.until.is_none() {
             return Ok(None);
@@ -73,35 +76,62 @@ impl Present<'_> {
         }
         let mut before = BTreeSet::from_iter(Pattern::from(old).dates(first));
         before.retain(|it| *it <= old.until);
+        let is_dropped = |date: LocalDate| {
+            old.weekdays.contains(date.weekday()) && !rule.weekdays.contains(date.weekday())
+        };
         let goes = |it: &&Booking| {
-            edit.until.is_some_and(|last| it.local.date > last)
-                || edit
-                    .weekdays
-                    .is_some_and(|days| !days.contains(it.local.date.weekday()))
+            edit.until.is_some_and(|last| it.local.date > last) || is_dropped(it.local.date)
         };
         let mut going = Vec::from_iter(self.reached.iter().filter(goes));
-        let week = |date: LocalDate| {
-            (date.days_since_epoch() + 10 - u32::from(old.week_start.0.unwrap_or(0))) / 7
+        let days = |date: LocalDate| {
+            date.days_since_epoch() + 10 - u32::from(old.week_start.0.unwrap_or(0))
         };
-        let (mut moved, mut added) = (BTreeMap::new(), Vec::new());
-        let is_booked = |date| {
+        let week = |date| days(date) / 7;
+        let booked = BTreeSet::from_iter(
             self.all
                 .iter()
-                .any(|it| it.is_active() && it.local.date == date)
+                .filter(|it| it.is_active())
+                .map(|it| it.local.date),
+        );
+        let is_reached = |date| start_on(date) >= Some(from);
+        let mut missing = Vec::from_iter(
+            before
+                .iter()
+                .copied()
+                .filter(|it| is_reached(*it) && !booked.contains(it)),
+        );
+        let weeks_off = BTreeSet::from_iter(
+            missing
+                .iter()
+                .map(|it| week(*it))
+                .filter(|off| booked.iter().all(|it| week(*it) != *off)),
+        );
+        missing.retain(|it| is_dropped(*it));
+        // The first date may move to an earlier day of its week.
+        let begins = match old.frequency {
+            Frequency::Weekly if edit.weekdays.is_some() => {
+                LocalDate::from_days(first.days_since_epoch() - days(first) % 7).unwrap_or(first)
+            }
+            _ => first,
         };
-        for date in Pattern::from(rule)
-            .dates(first)
-            .into_iter()
-            .filter(|it| is_reached(*it) && !is_booked(*it))
-        {
+        let (mut moved, mut added) = (BTreeMap::new(), Vec::new());
+        for date in Pattern::from(rule).dates(begins) {
+            if start_on(date).is_none() || booked.contains(&date) || before.contains(&date) {
+                continue;
+            }
             // The last week's date may move beyond an end that the edit does not name.
             let may_move = edit.weekdays.is_some() && (date <= rule.until || edit.until.is_none());
+            let is_wanted = (first..=rule.until).contains(&date)
+                && is_reached(date)
+                && (date > old.until || !weeks_off.contains(&week(date)));
             if let Some(at) = going
                 .iter()
                 .position(|it| may_move && week(it.local.date) == week(date))
             {
                 moved.insert(going.remove(at).id, date);
-            } else if date <= rule.until && !before.contains(&date) {
+            } else if let Some(at) = missing.iter().position(|it| week(*it) == week(date)) {
+                missing.remove(at);
+            } else if is_wanted {
                 added.push(date);
             }
         }
@@ -123,6 +153,7 @@ impl Present<'_> {
         }
         rule.until = moved.values().fold(rule.until, |last, it| last.max(*it));
         Ok(Some(DatePlan {
+            first: moved.values().fold(first, |first, it| first.min(*it)),
             rule,
             dropped: going.iter().map(|it| it.id).collect(),
             moved,

@@ -403,7 +403,10 @@ fn series_rows(now: Instant, entry: &[EventKind], dates: &[Date], rule: &[LocalD
     let other =
         other.map(|it| Row::OtherDate(it.details.desk_label.to_string(), it.event.interval));
     let last = on.last().map(|it| it.event.interval.starts());
-    let gone = upcoming().filter(|it| !it.is_on() && Some(it.event.interval.starts()) < last);
+    let is_booked = |date| on.iter().any(|it| it.details.booking.local.date == date);
+    let gone = upcoming().filter(|it| {
+        !is_booked(it.details.booking.local.date) && Some(it.event.interval.starts()) < last
+    });
     let mut rows = vec![Row::Affected(affected.count())];
     rows.extend(last.map(|it| Row::Dates(on.len(), it)));
     rows.extend(other.take(LISTED_DATES_MAX));

@@ -36,17 +36,22 @@ fn next_step(view: &ReadView<'_>, from: Progress) -> Option<Step> {
     let bookings = query::bookings_oldest(view.store, from.done, STEP_RECORDS);
     let last = bookings.last().filter(|_| bookings.len() == STEP_RECORDS);
     let (mut reached, mut starts) = (last.map(|booking| booking.id), Vec::new());
-    for booking in bookings
-        .iter()
-        .filter(|it| it.space == space.id && !keeps_date(it, view.judged()))
-    {
-        let at = booking.interval.starts();
-        let local = schedule
-            .clock(at)
-            .map(|it| schedule.with_clock_change(view.format, booking.interval, it));
-        if let Some(local) = local.filter(|local| *local != booking.local) {
-            starts.push((booking.id, at, local));
+    let mut previous = None;
+    for booking in &bookings {
+        let places = booking.as_approved().into_iter().chain([booking.clone()]);
+        let places = places.filter(|it| it.space == space.id && !keeps_date(it, view.judged()));
+        let new = Vec::from_iter(places.filter_map(|place| {
+            let at = place.interval.starts();
+            let local =
+                schedule.with_clock_change(view.format, place.interval, schedule.clock(at)?);
+            (local != place.local).then_some((place.id, at, local))
+        }));
+        if starts.len() + new.len() > MAX_STEP_BOOKINGS {
+            reached = previous;
+            break;
         }
+        starts.extend(new);
+        previous = Some(booking.id);
         if starts.len() == MAX_STEP_BOOKINGS {
             reached = Some(booking.id);
             break;

@@ -417,6 +417,7 @@ impl SeriesChangeRequest {
                 .as_ref()
                 .and_then(|it| weekdays(&mut fields, it)),
             attendees: self.attendees.as_deref().map(parse_attendees).transpose()?,
+            former_attendees: None,
             description: self
                 .description
                 .as_ref()

@@ -321,6 +321,7 @@ mod tests {
             Setting::Rules,
             Setting::Open,
             Setting::Visibility,
+            Setting::Address,
         ];
         assert_eq!(plan.left_out, BTreeSet::from(left_out));
         assert_eq!(plan.details.rules, Rules::default());

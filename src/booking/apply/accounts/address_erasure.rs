@@ -6,7 +6,7 @@
 use crate::{
     accounts::account::{AddressSearch, User},
     apply::Entry,
-    bookings::info::{BookingInfo, Guest},
+    bookings::info::Guest,
     format,
     ids::{BookingId, UserId, index_of},
     keys::{
@@ -60,7 +60,7 @@ impl Entry<'_> {
         for (key, info) in infos {
             search.booking = Some(key);
             if (info.guest.as_ref()).is_some_and(|it| is_meant(&it.person, key.1.number())) {
-                self.erase_guest(key.1, info);
+                self.erase_guest(key.1);
             }
         }
         for visitor in visitors {
@@ -86,8 +86,9 @@ impl Entry<'_> {
     }
 
     /// A requester wrote all of a booking's text, and an upcoming one is cancelled as their own are. A host's text stays until the guest's own timer.
-    fn erase_guest(&mut self, id: BookingId, mut info: BookingInfo) {
+    fn erase_guest(&mut self, id: BookingId) {
         let booking = self.stored_booking(id);
+        let mut info = keys::booking_info::get(self.store, &booking);
         if info.request_token.0.is_some() {
             self.erase_booking_info(&booking);
             if booking.is_active() && booking.interval.starts() > self.now() {

@@ -71,10 +71,13 @@ impl Entry<'_> {
         reason: Option<Notice>,
     ) -> Booking {
         let old = booking.clone();
-        if booking.is_pending() {
+        if let Some(approved) = booking.as_approved() {
+            // Undo then brings back what was approved.
+            self.restore_answers(&old, &approved);
+            booking = approved;
+        } else if booking.is_pending() {
             booking.approval = Added(Some(ending));
         }
-        booking.approved_as = Added(None);
         // The reason for declining a change is not that of the cancellation.
         let may_have_reason =
             || booking.info.0.is_some() && crate::format::remembers_approvals(self.stamp.format);

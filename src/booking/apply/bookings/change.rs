@@ -274,6 +274,7 @@ impl Entry<'_> {
         let is_within = |it: &Booking| only_shrinks(it, new.desk, new.interval);
         if let Some(approved) = old.as_approved().filter(is_within) {
             (new.approval, new.approved_as) = (approved.approval, Added(None));
+            self.restore_answers(old, &approved);
         } else if admitted.needs_approval && !old.is_pending() {
             new.approval = Added(Some(Approval::PendingAgain));
             new.approved_as =
@@ -290,8 +291,13 @@ impl Entry<'_> {
             self.record(old.space, EventKind::Approved { booking: old.id });
         }
         let mut info = keys::booking_info::get(self.store, old);
+        let leaves_desk = (new.approved_as.0.as_ref())
+            .is_some_and(|it| it.desk == old.desk && it.desk != new.desk);
+        if leaves_desk {
+            info.former_answers.clone_from(&info.answers.0);
+        }
         // It was the reason for declining an earlier change.
-        if remembers && info.reason.take().is_some() {
+        if remembers && (info.reason.take().is_some() || leaves_desk) {
             keys::booking_info::put(self.store, old, &info);
         }
         Ok(())

@@ -4,10 +4,12 @@ use crate::{
     apply::Entry,
     bookings::booking::Booking,
     format,
-    ids::UserId,
+    ids::{BookingId, SpaceId, UserId},
+    instant::Instant,
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
     ledger::EventKind,
     mail::Topic,
+    memberships::settlement::Cause,
     spaces::calendar::LocalStart,
 };
 
@@ -88,6 +90,16 @@ impl Entry<'_> {
         new.index = self.stamp.index;
         keys::BOOKING.save(self.store, new);
         self.reschedule_guest_erasure(new);
+        // Replies are for the approved time until a change of it is approved.
+        let time = |it: &Booking| {
+            it.approved_as
+                .0
+                .as_ref()
+                .map_or(it.interval, |it| it.interval)
+        };
+        if time(old) != time(new) && new.is_active() && !old.is_running(self.now()) {
+            self.ask_again(new);
+        }
         self.announce(transition, old, new);
     }
 
@@ -141,6 +153,33 @@ impl Entry<'_> {
         self.update_statements(&new);
     }
 
+    /// As [`Self::commit_local_start`], for the approved place of a waiting change, if that has this start.
+    pub(in crate::apply) fn commit_approved_start(
+        &mut self,
+        id: BookingId,
+        start: (SpaceId, Instant),
+        local: LocalStart,
+    ) {
+        let Some(mut booking) = keys::BOOKING.get(self.store, id) else {
+            return;
+        };
+        let old = booking
+            .as_approved()
+            .filter(|it| (it.space, it.interval.starts()) == start);
+        if let Some((old, approved)) = old.zip(booking.approved_as.0.as_mut()) {
+            approved.local = local;
+            keys::BOOKING.save(self.store, &booking);
+            self.mark_new_dates(
+                &old,
+                &Booking {
+                    local,
+                    ..old.clone()
+                },
+            );
+            self.mark_unsettled(&booking, Cause::Other);
+        }
+    }
+
     fn announce(&mut self, transition: Transition, old: &Booking, new: &Booking) {
         let (booking, desk, interval) = (old.id, old.desk, old.interval);
         let cancelled = EventKind::Cancelled {
@@ -192,12 +231,6 @@ impl Entry<'_> {
         };
         if topic != Topic::NoShow {
             self.email_user_of_series(new, topic);
-        }
-        if transition == Transition::Moves
-            && old.interval != new.interval
-            && !old.is_running(self.now())
-        {
-            self.ask_again(new);
         }
         if topic != Topic::NoShow || format::keeps_guests_informed(self.stamp.format) {
             self.notify_invitees(new, topic);

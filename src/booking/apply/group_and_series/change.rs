@@ -10,13 +10,15 @@ use crate::{
     },
     authorization::account_to_seat,
     bookings::{
+        booking::Booking,
         group_and_series::{Conflict, MAX_SERIES_BOOKINGS, NewDates, Series, SeriesChange},
         info::NewInfo,
+        recurrence::Weekdays,
     },
     format::Added,
     ids::BookingId,
     keys,
-    meetings::attendee::Attendance,
+    meetings::attendee::{Attendance, Attendee, Person},
     query,
     reply::{Outcome, Refusal},
 };
@@ -38,6 +40,14 @@ impl Entry<'_> {
         }
         self.atomically(|entry| {
             let mut conflicts = entry.change_occurrences(change)?;
+            let has_changed = |(id, to): &(BookingId, crate::command::MoveTo)| {
+                let booking = entry.stored_booking(*id);
+                booking.is_active() && booking.version != to.placed_from
+            };
+            if series.first.0.is_some() && change.moves.iter().any(has_changed) {
+                series.changed_from = Added(series.changed_from.0.max(Some(change.from)));
+                keys::SERIES.save(entry.store, &series);
+            }
             if let Some(dates) = &change.dates.0 {
                 let added = entry.add_occurrences(&mut series, dates)?.into_iter();
                 let offset = u16::try_from(change.moves.len()).expect("a series is small");
@@ -66,10 +76,10 @@ impl Entry<'_> {
                 .answers
                 .0
                 .as_ref()
-                .and_then(|it| it.get(usize::from(part)));
+                .and_then(|it| it.get(usize::from(part)).or(it.first()));
             let details = Details {
                 answers: answers.cloned(),
-                attendees: change.attendees.0.clone(),
+                attendees: self.attendees_after(change, *id),
                 description: change.description.0.clone(),
             };
             let has_details =
@@ -95,6 +105,47 @@ impl Entry<'_> {
         Ok(conflicts)
     }
 
+    fn attendees_after(&self, change: &SeriesChange, id: BookingId) -> Option<Vec<Person>> {
+        let mut new = change.attendees.0.clone()?;
+        let Some(former) = &change.former_attendees.0 else {
+            return Some(new);
+        };
+        let is_untouched = |it: &Person| match new.iter().find(|new| new.is(it)) {
+            Some(new) => former.contains(new),
+            None => !former.iter().any(|old| old.is(it)),
+        };
+        let listed = query::attendees(self.store, &self.stored_booking(id)).into_iter();
+        let listed = listed
+            .filter(|it| it.state != Attendance::Removed)
+            .map(|it| it.person);
+        let mut people = Vec::from_iter(listed.filter(is_untouched));
+        new.retain(|it| !former.contains(it));
+        people.append(&mut new);
+        Some(people)
+    }
+
+    /// Gives a series its former weekdays back, once the last request for a new one has ended.
+    pub(in crate::apply) fn restore_weekdays(&mut self, ended: &Booking) {
+        let Some((mut series, mut dates)) = ended
+            .recurring_event()
+            .and_then(|id| query::series(self.store, id))
+        else {
+            return;
+        };
+        let Some(former) = series.former_weekdays.0.take() else {
+            return;
+        };
+        let is_new = |it: &Booking| {
+            let day = it.local.date.weekday();
+            !former.contains(day) && series.rule.weekdays.contains(day)
+        };
+        dates.retain(|it| it.is_active() && it.interval.starts() > self.now());
+        if is_new(ended) && !dates.is_empty() && !dates.iter().any(is_new) {
+            series.rule.weekdays = former;
+            keys::SERIES.save(self.store, &series);
+        }
+    }
+
     fn drop_occurrence(&mut self, id: BookingId) -> Result<(), Refusal> {
         let booking = self.stored_booking(id);
         self.may_cancel(self.authority()?, &booking)?;
@@ -113,6 +164,28 @@ impl Entry<'_> {
         }
         let template = series.bookings().find(|it| *it == dates.template);
         let template = self.stored_booking(template.ok_or(Refusal::BadCommand)?);
+        if series.first.0.is_some() {
+            if series.rule.weekdays != dates.rule.weekdays {
+                let approved = Vec::from_iter(
+                    series
+                        .bookings()
+                        .filter_map(|id| self.stored_booking(id).as_approved()),
+                );
+                let still_waits = |days: &Weekdays| {
+                    approved
+                        .iter()
+                        .any(|it| days.contains(it.local.date.weekday()))
+                };
+                series.former_weekdays = Added(
+                    series
+                        .former_weekdays
+                        .0
+                        .filter(still_waits)
+                        .or(Some(series.rule.weekdays)),
+                );
+            }
+            series.first = Added(Some(dates.first));
+        }
         series.rule = dates.rule;
         if !dates.added.is_empty() {
             account_to_seat(self.store, self.actor, Some(series.user), template.desk)?;
@@ -123,7 +196,7 @@ impl Entry<'_> {
                 keys::booking_info::get(self.store, &template),
                 query::attendees(self.store, &template),
             );
-            listed.retain(|it| it.state != Attendance::Removed);
+            listed.retain(Attendee::is_invited);
             let people = Vec::from_iter(listed.into_iter().map(|it| it.person));
             let info = NewInfo {
                 title: info.title,

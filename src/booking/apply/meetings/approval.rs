@@ -74,7 +74,11 @@ impl Entry<'_> {
         );
         match booking.as_approved() {
             Some(approved) => self.return_to(approved, reason),
-            None => self.cancel_as(booking, ending, reason),
+            None => {
+                let ended = self.cancel_as(booking, ending, reason);
+                self.restore_weekdays(&ended);
+                ended
+            }
         }
     }
 

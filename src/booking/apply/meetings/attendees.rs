@@ -164,7 +164,10 @@ impl Entry<'_> {
                     || self.admit_recipient(booking, address, attendee.user.is_some());
             }
             Topic::Changed => {
-                attendee.missed_change = !self.count_guest_email(booking, false);
+                let has_opted_out = attendee.user.is_none()
+                    && format::has_invitations(self.stamp.format)
+                    && query::has_opted_out(self.store, address);
+                attendee.missed_change = has_opted_out || !self.count_guest_email(booking, false);
             }
             _ => attendee.missed_change = false,
         }

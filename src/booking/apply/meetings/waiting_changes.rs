@@ -92,14 +92,10 @@ impl Entry<'_> {
                 .min(approved.interval.ends());
             approved.check_in = Interval::new(window.starts(), window.ends().max(soonest)).ok();
         }
+        let waiting = self.stored_booking(approved.id);
+        self.restore_answers(&waiting, &approved);
         if self.keeps_info(&approved) {
             let mut info = keys::booking_info::get(self.store, &approved);
-            // The answers were given for the other desk's questions.
-            if self.stored_booking(approved.id).desk != approved.desk
-                && let Some(answers) = info.approved_answers.take()
-            {
-                info.answers = Added(Some(answers).filter(|it| !it.is_empty()));
-            }
             approved.info.0 = approved.info.0.or(reason.as_ref().map(drop));
             info.reason = reason;
             keys::booking_info::put(self.store, &approved, &info);
@@ -107,7 +103,19 @@ impl Entry<'_> {
         self.commit(&mut approved);
         // Its desk or the opening hours may have been edited meanwhile.
         self.begin_review(approved.space);
+        self.restore_weekdays(&waiting);
         approved
+    }
+
+    /// Gives a booking that returns to its desk the answers that it had there.
+    pub(in crate::apply) fn restore_answers(&mut self, waiting: &Booking, approved: &Booking) {
+        if waiting.desk != approved.desk {
+            let mut info = keys::booking_info::get(self.store, waiting);
+            info.answers = Added(info.former_answers.take());
+            let answers = info.answers.0.as_deref().unwrap_or_default();
+            info.approved_answers = info.approved_answers.take().filter(|it| it != answers);
+            keys::booking_info::put(self.store, waiting, &info);
+        }
     }
 
     /// Cancels a booking that is in the way of staff, unless it can return to an approved place that is not. Returns whether it did.

@@ -22,6 +22,11 @@ use crate::{
 /// An older date is a mistyped year.
 const MAX_VISIT_AGE_DAYS: u64 = 180;
 
+fn minutes_of(interval: crate::Interval) -> u16 {
+    u16::try_from(interval.length_ms().div_ceil(MINUTE_MS))
+        .expect("a booking lasts about a week at most")
+}
+
 impl Entry<'_> {
     /// A booking whose waiver the caller may change. An anonymous one is charged only as part of a sum.
     fn booking_to_waive(&self, id: BookingId) -> Result<Booking, Refusal> {
@@ -45,8 +50,7 @@ impl Entry<'_> {
 
     pub(super) fn waive(&mut self, id: BookingId, reason: Notice) -> Result<Booking, Refusal> {
         let mut booking = self.booking_to_waive(id)?;
-        let minutes = u16::try_from(booking.interval.length_ms().div_ceil(MINUTE_MS))
-            .expect("a booking lasts about a week at most");
+        let minutes = minutes_of(booking.interval);
         if booking.waived_minutes.0 >= Some(minutes) {
             return Ok(booking);
         }
@@ -101,7 +105,13 @@ impl Entry<'_> {
         (info.waiver_reason, booking.info) = (reason, Added(Some(())));
         keys::booking_info::put(self.store, booking, &info);
         booking.waived_minutes = Added(minutes);
+        if let Some(approved) = &mut booking.approved_as.0 {
+            approved.waived_minutes = minutes.map(|_| minutes_of(approved.interval));
+        }
         self.commit_waiver(booking);
+        if let Some(approved) = booking.as_approved() {
+            self.mark_unsettled(&approved, Cause::Other);
+        }
         self.record(
             booking.space,
             EventKind::Exception {

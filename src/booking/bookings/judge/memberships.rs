@@ -1,12 +1,14 @@
 //! The rules of memberships: the user's plan, team and allowances (rule 5), and assigned desks (rule 6).
 
-use super::{Case, Verdict, kept};
+use super::{Case, Verdict, kept, only_shrinks};
 use crate::{
     accounts::account::User,
+    bookings::origin::When,
     format,
     ids::UserId,
     instant::{HOUR_MS, Interval},
     keys,
+    meetings::approval::charged_while_waiting,
     memberships::terms::plan_in_force,
     memberships::{
         balance::{self, PROPOSED, Proposal},
@@ -154,18 +156,44 @@ impl Case<'_> {
         std::iter::once(new).chain(used)
     }
 
-    /// A candidate is refused if it adds to the overage that no allowance permits.
+    /// The bookings that are charged until staff decide, if the candidate is a change that waits.
+    pub(crate) fn while_waiting(&self) -> Option<Vec<Booked>> {
+        let old = self.candidate.moving?.booking;
+        let approved = if let Some(approved) = old.as_approved() {
+            let is_by_member = self.candidate.policy.needs_approval != When::Never;
+            let leaves = is_by_member && !self.needs_approval() && !self.only_shrinks();
+            let returns = only_shrinks(&approved, self.desk.id, self.interval());
+            (!leaves && !returns).then(|| Booked::from(&approved))?
+        } else {
+            let waits = self.needs_approval() && !old.is_pending() && old.hold.is_none();
+            (waits && format::remembers_approvals(self.format)).then(|| Booked::from(old))?
+        };
+        let new = self.as_booked().next()?;
+        let (own, is_held) = charged_while_waiting(new, approved);
+        Some(Vec::from_iter(
+            own.into_iter().chain(is_held.then_some(approved)),
+        ))
+    }
+
+    /// A candidate is refused if it adds to the overage that no allowance permits, while it waits or afterwards.
     pub(super) fn allowances(&self) -> Verdict {
         let payer = self.payer().filter(|_| format::has_allowances(self.format));
         let Some(user) = payer.filter(|_| self.membership().is_some()) else {
             return Verdict::Satisfied;
         };
-        let added = Vec::from_iter(self.as_booked());
+        let verdict = self.fits_allowances(user, &Vec::from_iter(self.as_booked()));
+        match (verdict, self.while_waiting()) {
+            (Verdict::Satisfied, Some(added)) => self.fits_allowances(user, &added),
+            (verdict, _) => verdict,
+        }
+    }
+
+    fn fits_allowances(&self, user: UserId, added: &[Booked]) -> Verdict {
         let replaced = self.candidate.moving.map(|it| Booked::from(it.booking));
         let proposal = Proposal {
             user,
             replaced,
-            added: &added,
+            added,
             now: self.now,
             format: self.format,
         };

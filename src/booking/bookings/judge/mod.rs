@@ -353,8 +353,11 @@ pub(crate) fn may_give_up(
     booking: &Booking,
     now: Instant,
 ) -> Result<(), Refusal> {
+    if let Some(approved) = booking.as_approved() {
+        return may_give_up(store, &approved, now);
+    }
     let minutes = cancel_notice_minutes(store, booking);
-    let left_ms = booking.first_start().ms_since(now);
+    let left_ms = booking.interval.starts().ms_since(now);
     if left_ms < u64::from(minutes) * MINUTE_MS {
         return Err(Refusal::TooLateToCancel { minutes });
     }

@@ -81,9 +81,13 @@ impl Case<'_> {
         let stays = self.stays(today, MAX_OPEN_SHEETS);
         let sets = |zone: &ZoneRules| zone.open_bookings_per_user.is_some();
         let counted = self.counted(&stays, sets);
-        let open = counted.filter(|stay| !stay.is_reserved && stay.interval.ends() > self.now);
+        let open = counted.filter(|stay| stay.interval.ends() > self.now);
+        // A booking whose change waits has several stays.
+        let mut open = Vec::from_iter(open.map(|stay| stay.booking));
+        open.sort_unstable();
+        open.dedup();
         kept(
-            open.count() < usize::from(max) || self.counted_before(sets).is_some(),
+            open.len() < usize::from(max) || self.counted_before(sets).is_some(),
             || Refusal::QuotaExceeded(Quota::OpenBookings { max }),
         )
     }

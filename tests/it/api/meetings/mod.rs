@@ -9,6 +9,7 @@ mod questions;
 mod replies;
 mod room_feeds;
 mod series;
+mod series_dates;
 mod waiting_changes;
 mod weekly;
 

@@ -19,13 +19,13 @@ async fn club() -> Club {
 }
 
 impl Club {
-    async fn reply(&self, token: &str, response: &str) -> Response {
+    pub(super) async fn reply(&self, token: &str, response: &str) -> Response {
         self.app
             .send(post("/api/v1/attendance").json(&json!({"token": token, "response": response})))
             .await
     }
 
-    async fn responses(&self, booking: &Value) -> Vec<Value> {
+    pub(super) async fn responses(&self, booking: &Value) -> Vec<Value> {
         let shown = succeeded(self.call("anna", get(&path(booking, ""))).await);
         shown["attendees"]
             .as_array()
@@ -238,13 +238,9 @@ async fn an_outsider_opts_out_and_in_again() {
     for (action, date, count) in [("stop", "03-04", 1), ("resume", "03-05", 3)] {
         let form = otto.open(&link).await.form("/attendance");
         otto.submit(&form.fill("do", action)).await;
-        succeeded(
-            club.call(
-                "anna",
-                patch(&path(&booking, "")).json(&json!({"starts_at": local(date, 12)})),
-            )
-            .await,
-        );
+        let moved = patch(&path(&booking, "")).json(&json!({"starts_at": local(date, 12)}));
+        let moved = succeeded(club.call("anna", moved).await);
+        assert_eq!(moved["attendees"][0]["emailed"], action == "resume");
         let next = club.meeting("boris", (date, 9, 10), body.clone()).await;
         assert_eq!(next["attendees"][0]["emailed"], action == "resume");
         club.deliver(&mut inbox).await;

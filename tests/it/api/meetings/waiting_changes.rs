@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::{path, to};
+use super::{path, people, to, token_of};
 use crate::api::{
-    club::{Club, hours, local, succeeded},
+    club::{Club, days, email, hours, local, succeeded, with_overage},
     fixture::{get, patch, post},
 };
 
@@ -199,6 +199,7 @@ async fn undo_keeps_an_approval_and_a_move_out_of_approval_is_an_event() {
         crate::pages::browser::Browser::signed_in_as(&club.app, "anna@example.com").await;
     let page = path(&booking, "").replace("/api/v1", "");
     let mut form = anna.open(&page).await.form(&format!("{page}/title"));
+    club.ask_for(&booking, span("03-11", 9, 10)).await;
     succeeded(club.call("anna", post(&path(&booking, "/cancel"))).await);
     form.action = format!("{page}/undo");
     anna.submit(&form).await;
@@ -207,6 +208,7 @@ async fn undo_keeps_an_approval_and_a_move_out_of_approval_is_an_event() {
         (&restored["status"], &restored["approval"]),
         (&json!("active"), &json!("approved"))
     );
+    assert_eq!(restored["starts_at"], booking["starts_at"]);
 
     let request = club.meeting("anna", ("03-12", 9, 10), json!({})).await;
     club.rules(json!({"approval": false})).await;
@@ -215,5 +217,117 @@ async fn undo_keeps_an_approval_and_a_move_out_of_approval_is_an_event() {
     assert!(
         audit.contains("\"approved\"") && audit.contains("\"moved\""),
         "{audit}"
+    );
+}
+
+impl Club {
+    async fn decide(&self, booking: &Value, verb: &str) -> Value {
+        succeeded(self.call("desk", post(&path(booking, verb))).await)
+    }
+}
+
+#[tokio::test]
+async fn a_waiver_while_a_change_waits_outlasts_the_return() {
+    let (club, booking) = with_approved(json!({"approval": true}), json!({})).await;
+    club.plan("anna", &[with_overage(hours(1, "room"))]).await;
+    club.ask_for(&booking, span("03-11", 9, 10)).await;
+    club.waive(booking["id"].as_str().expect("an id")).await;
+    assert_eq!(club.decide(&booking, "/decline").await["waived"], true);
+    assert_eq!(club.lines_with("03", "over ").await, [""; 0]);
+
+    club.ask_for(&booking, span("03-11", 9, 10)).await;
+    succeeded(
+        club.call(
+            "desk",
+            crate::api::fixture::delete(&path(&booking, "/waive")),
+        )
+        .await,
+    );
+    assert_eq!(club.decide(&booking, "/decline").await["waived"], false);
+    assert_eq!(club.lines_with("03", "over ").await.len(), 1);
+}
+
+#[tokio::test]
+async fn a_new_time_zone_also_moves_the_approved_time_into_its_month() {
+    let club = Club::with_front_desk(&["anna"]).await;
+    club.rules(json!({"approval": true})).await;
+    club.plan("anna", &[hours(9, "room")]).await;
+    let booking = club.meeting("anna", ("03-31", 16, 17), json!({})).await;
+    club.decide(&booking, "/approve").await;
+    club.ask_for(&booking, span("03-30", 9, 10)).await;
+    club.change("spaces/berlin", json!({"time_zone": "Pacific/Auckland"}))
+        .await;
+    club.decide(&booking, "/decline").await;
+    assert_eq!(
+        club.lines_with("03", "allowance").await,
+        ["anna plan_allowance 0/9"]
+    );
+    assert_eq!(
+        club.lines_with("04", "allowance").await,
+        ["anna plan_allowance 1/9"]
+    );
+}
+
+#[tokio::test]
+async fn the_approved_day_stays_charged() {
+    for end in [14, 15] {
+        let (club, booking) = with_approved(json!({"approval": true}), json!({})).await;
+        club.plan("anna", &[days(2, "room")]).await;
+        club.meeting("anna", ("03-11", 9, 10), json!({})).await;
+        club.ask_for(&booking, span("03-11", 12, end)).await;
+        let third = club.try_meeting("anna", ("03-12", 9, 10), json!({})).await;
+        third.is_problem(409, "quota_exceeded");
+    }
+}
+
+#[tokio::test]
+async fn replies_stay_until_a_new_time_is_approved() {
+    let (club, booking) = with_approved(json!({"approval": true}), json!({})).await;
+    club.verify("anna").await;
+    club.ask_for(&booking, json!({"attendees": people(&["otto"])}))
+        .await;
+    succeeded(
+        club.reply(&token_of(&club.emails().await, "otto"), "accepted")
+            .await,
+    );
+    for (verb, response) in [("/decline", json!("accepted")), ("/approve", Value::Null)] {
+        club.ask_for(&booking, span("03-11", 9, 10)).await;
+        club.decide(&booking, verb).await;
+        assert_eq!(club.responses(&booking).await, [response]);
+    }
+}
+
+#[tokio::test]
+async fn a_return_to_the_room_keeps_the_answers_from_before_the_change() {
+    let lunches = json!({"key": "lunches", "label": "Lunches", "type": "number"});
+    let (club, booking) = with_approved(
+        json!({"approval": true, "questions": [lunches]}),
+        json!({"lunches": 0}),
+    )
+    .await;
+    club.ask_for(&booking, json!({"answers": {"lunches": 18}}))
+        .await;
+    club.ask_for(&booking, json!({"desk": club.desk, "answers": {}}))
+        .await;
+    let back = club.decide(&booking, "/decline").await;
+    assert_eq!(
+        [&back["answers"], &back["approved_answers"]],
+        [&json!({"lunches": 18}), &json!({"lunches": 0})]
+    );
+}
+
+#[tokio::test]
+async fn erasing_a_guests_account_leaves_the_hosts_description() {
+    let club = Club::with_front_desk(&["anna", "boris"]).await;
+    club.rules(json!({"guests_per_member": 1})).await;
+    club.verify("boris").await;
+    let body =
+        json!({"guest": {"name": "Boris", "email": email("boris")}, "description": "Agenda"});
+    let booking = club.meeting("anna", ("03-10", 9, 10), body).await;
+    club.erase("boris").await;
+    let shown = succeeded(club.call("anna", get(&path(&booking, ""))).await);
+    assert_eq!(
+        [&shown["guest"]["email"], &shown["description"]],
+        [&Value::Null, &json!("Agenda")]
     );
 }

@@ -12,7 +12,7 @@ use crate::api::{
 
 const INVITED: [&str; 6] = ["m1", "m2", "m3", "m4", "out1", "out2"];
 
-async fn club() -> Club {
+pub(super) async fn club() -> Club {
     let club = Club::with_front_desk(&["anna", "m1", "m2", "m3", "m4"]).await;
     club.verify("anna").await;
     club.verify("m1").await;
@@ -52,7 +52,7 @@ pub(super) fn series_path(series: &Value, suffix: &str) -> String {
 }
 
 /// The local starts of a series' active bookings.
-fn starts(series: &Value) -> Vec<String> {
+pub(super) fn starts(series: &Value) -> Vec<String> {
     let active = series["bookings"]
         .as_array()
         .expect("bookings")

@@ -39,6 +39,7 @@ fn the_new_fields_keep_their_bytes() {
         attendees: Default::default(),
         dates: Default::default(),
         description: Default::default(),
+        former_attendees: Default::default(),
     };
     let attendee = Attendee {
         number: 1,

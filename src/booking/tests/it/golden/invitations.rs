@@ -43,6 +43,7 @@ fn the_new_commands_keep_their_bytes() {
         },
     );
     let dates = NewDates {
+        first: placement().local.date,
         rule,
         dropped: vec![booking],
         template: booking,
@@ -59,6 +60,7 @@ fn the_new_commands_keep_their_bytes() {
             description: Added(Some(None)),
             attendees: Added(Some(attendees)),
             dates: Added(Some(dates)),
+            former_attendees: Default::default(),
         },
     );
     let mut link = [3; 27];

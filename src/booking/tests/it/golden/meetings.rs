@@ -161,6 +161,7 @@ fn meetings_keep_their_bytes() {
         attendees: Default::default(),
         dates: Default::default(),
         description: Default::default(),
+        former_attendees: Default::default(),
     };
     golden.pin(
         "change_series",

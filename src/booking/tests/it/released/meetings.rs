@@ -250,6 +250,7 @@ fn series(world: &mut World, user: UserId, desk: DeskId) {
         attendees: Default::default(),
         dates: Default::default(),
         description: Default::default(),
+        former_attendees: Default::default(),
     };
     world.must(
         Actor::Member(user),
