@@ -168,6 +168,10 @@ pub(super) async fn join_waitlist(world: &mut World) -> Checked {
                 Value::Null,
             )
             .await?;
+        // A hold is soon over.
+        if hold && world.rng.chance(0.5) {
+            return answer_waitlist(world).await;
+        }
     }
     Ok(())
 }

@@ -39,7 +39,9 @@ pub(super) async fn change(
     let is_soon = old
         .checked_in_at
         .is_some_and(|at| new.interval.starts().ms_since(at) <= 12 * HOUR_MS);
+    // A change that is taken back also gets back the check-in from before it.
     let stays = new.space == old.space
+        && old.approved_as.0.is_none()
         && !new.is_pending()
         && new.interval.overlaps(old.interval)
         && (new.interval.starts() <= old.interval.starts() || is_soon);

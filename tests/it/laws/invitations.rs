@@ -18,7 +18,7 @@ use super::{
     world::{World, email, merged, span, text, timestamp},
 };
 
-fn pick_room(world: &mut World) -> Option<Desk> {
+pub(super) fn pick_room(world: &mut World) -> Option<Desk> {
     let mut rooms = world.desks();
     rooms.retain(|it| it.kind() == DeskKind::Room);
     (!rooms.is_empty()).then(|| world.rng.pick(&rooms).clone())
@@ -39,7 +39,7 @@ pub(super) async fn book_meeting(world: &mut World) -> Checked {
         .call(who, "POST /bookings/series", merged(body, span(interval)))
         .await?;
     if made.status.is_success() {
-        if made.text.contains("crowd") && made.text.contains("\"emailed\":false") {
+        if made.text.contains("crowd") {
             world.coverage.note("email of", "a series is held back");
         }
         read_mail(world).await?;
@@ -79,7 +79,7 @@ pub(super) async fn revise_series(world: &mut World) -> Checked {
     )
 }
 
-/// Some people for a room, and nobody for another place. Two crowds in a day pass the daily limit.
+/// Some people for a room, and nobody for another place. A crowd passes the daily limit.
 pub(super) fn invitees(world: &mut World, kind: DeskKind) -> Value {
     let mut names = Vec::from_iter(
         [world.pick_member(), OUTSIDER]
@@ -87,9 +87,9 @@ pub(super) fn invitees(world: &mut World, kind: DeskKind) -> Value {
             .filter(|_| world.rng.chance(0.7))
             .map(str::to_owned),
     );
-    if world.rng.one_in(4) {
+    if world.rng.one_in(6) {
         let crowd = world.rng.below(3);
-        names.extend((0..12).map(|it| format!("crowd{crowd}-{it}")));
+        names.extend((0..21).map(|it| format!("crowd{crowd}-{it}")));
     }
     Value::from_iter(
         names

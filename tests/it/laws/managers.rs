@@ -192,8 +192,21 @@ pub(super) async fn overstep(world: &mut World) -> Checked {
             .bookings()
             .into_iter()
             .find(|it| shown["id"] == it.id.to_string());
+        // A former member's bookings from before they left stay on the team's account.
+        let was_member = booking.as_ref().zip(team).is_some_and(|(booking, team)| {
+            let former = world
+                .app
+                .look(|store| mesto_booking::query::former_members(store, team));
+            let left = former
+                .iter()
+                .filter(|it| it.user == booking.user)
+                .filter_map(|it| it.ended);
+            left.into_iter()
+                .any(|(_, left_at)| booking.interval.starts() < left_at)
+        });
         let owner = booking.and_then(|it| world.name_of(it.user));
-        let is_member = team.is_some() && owner.is_some_and(|it| world.user(it).team() == team);
+        let is_member =
+            was_member || team.is_some() && owner.is_some_and(|it| world.user(it).team() == team);
         let has_text = !shown["title"].is_null() || !shown["guest"]["name"].is_null();
         let holds = is_member && (owner == Some(who) || !has_text);
         Law::Rights.require(holds, "a manager sees too much", shown.to_string())?;

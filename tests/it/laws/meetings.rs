@@ -202,8 +202,16 @@ pub(super) async fn expect_visitor(world: &mut World) -> Checked {
 /// A request that is accepted holds nothing, can be confirmed at once, and can be withdrawn while it is pending.
 pub(super) async fn ask_as_outsider(world: &mut World) -> Checked {
     let (desk, interval, before) = (world.pick_desk(), world.pick_interval(), world.bookings());
+    let desk = super::invitations::pick_room(world)
+        .filter(|_| world.rng.chance(0.8))
+        .unwrap_or(desk);
+    let answers = if world.has(Feature::Questions) {
+        json!({"purpose": "Interview"})
+    } else {
+        json!({})
+    };
     let address = email(&format!("client{}", world.rng.next()));
-    let body = json!({"desk": desk.id.to_string(), "name": "Client", "email": address});
+    let body = json!({"desk": desk.id.to_string(), "name": "Client", "email": address, "answers": answers});
     let asked = world
         .call(
             "",
@@ -248,7 +256,9 @@ pub(super) async fn ask_as_outsider(world: &mut World) -> Checked {
             "withdrawing a request is refused",
             gone.text,
         )?;
-    } else if interval.starts().ms_since(world.now()) < 6 * HOUR_MS && world.has(Feature::CheckIn) {
+    } else if interval.starts().ms_since(world.now()) < 36 * HOUR_MS
+        && !made.body["check_in"].is_null()
+    {
         let approved = world
             .call(
                 "operator",

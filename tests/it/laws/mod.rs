@@ -205,9 +205,13 @@ async fn the_laws_hold_with_random_features_and_calls() {
             }
         }
     }
-    assert!(found.is_empty(), "broken laws and their seeds: {found:#?}");
+    let missing = coverage.missing();
+    assert!(
+        found.is_empty(),
+        "broken laws and their seeds: {found:#?}\nnot reached: {missing:?}"
+    );
     // A replay of a few seeds need not reach everything.
     if steps >= QUICK_STEPS {
-        assert_eq!(coverage.missing(), Vec::<String>::new(), "never reached");
+        assert_eq!(missing, Vec::<String>::new(), "never reached");
     }
 }
