@@ -34,7 +34,13 @@ impl GroupsAndSeries {
         }
         let groups = self.groups.values().map(|group| {
             let number = group.id.number();
-            (group.id.to_string(), number, group.size, group.created_at)
+            (
+                group.id.to_string(),
+                number,
+                group.size,
+                group.created_at,
+                Vec::new(),
+            )
         });
         let series = self.series.values().map(|series| {
             let number = series.id.number();
@@ -43,19 +49,27 @@ impl GroupsAndSeries {
                 number,
                 series.size,
                 series.created_at,
+                series.added.0.clone().unwrap_or_default(),
             )
         });
-        for (name, number, size, created_at) in groups.chain(series) {
+        for (name, number, size, created_at, added) in groups.chain(series) {
             let parts = told.remove(&name).unwrap_or_default();
             let ids: Vec<u64> = parts.iter().map(|booking| booking.id.number()).collect();
-            let due: Vec<u64> = (1..=u64::from(size)).map(|part| number + part).collect();
+            let due: Vec<u64> = (1..=u64::from(size))
+                .map(|part| number + part)
+                .chain(added.iter().map(|it| it.number()))
+                .collect();
             if ids != due {
                 return Err(format!(
                     "of {name} there are {} of {size} bookings",
                     ids.len()
                 ));
             }
-            if parts.iter().any(|booking| booking.created_at != created_at) {
+            if parts
+                .iter()
+                .take(size.into())
+                .any(|booking| booking.created_at != created_at)
+            {
                 return Err(format!("{name} was not made at one moment"));
             }
         }

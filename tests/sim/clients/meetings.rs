@@ -88,27 +88,34 @@ impl Client {
         self.body_of(act(&format!("groups/{group}"), "cancel"))
             .await?;
 
+        let series = json!({"desk": desks[1], "starts_at": instant(SLOT + 6), "rrule": "FREQ=WEEKLY;COUNT=2", "answers": answers});
+        let series = self
+            .id_of(post("bookings/series", series).token(&token))
+            .await?;
+        self.body_of(act(&format!("series/{series}"), "approve"))
+            .await?;
+
         let id = self.id_of(request(SLOT + 3)).await?;
         self.race([act(&id, "approve"), act(&id, "decline")])
             .await
             .map(drop)
     }
 
-    /// Two outsiders confirm requests for the same time at once. The winner's may be approved and withdrawn.
+    /// Two outsiders confirm requests for the same time at once. The winner's may be approved and withdrawn. A third checks in.
     async fn request_as_outsider(&mut self) -> Option<()> {
-        let Annex { slug, desks, .. } = self.rooms(json!({"public_requests": true})).await?;
-        let mut links = Vec::new();
-        for _ in 0..2 {
-            let email = format!("outsider-{}@example.org", self.key());
-            let body = json!({"desk": desks[0], "starts_at": instant(SLOT), "name": "Outsider", "email": email});
-            self.poll(post(&format!("spaces/{slug}/requests"), body), |_| true)
-                .await?;
-            links.push(json!({"token": self.request_token(&email)?}));
-        }
+        let check_in = json!({"opens_minutes_before": 120, "release_minutes_after": 10});
+        let Annex { slug, desks, .. } = self
+            .rooms(json!({"public_requests": true, "check_in": check_in}))
+            .await?;
+        let links = [
+            self.ask_for(&slug, &desks[0], SLOT).await?,
+            self.ask_for(&slug, &desks[0], SLOT).await?,
+        ];
         let confirm = |number: usize| post("requests/confirm", links[number].clone());
         let winner = self.race([0, 1].map(confirm)).await?;
         self.switch();
-        let id = self.id_of(confirm(winner)).await?;
+        let made = self.body_of(confirm(winner)).await?;
+        let id = text(&made, "id");
         if self.takes_step() {
             self.order(call("POST", &format!("bookings/{id}/approve")))
                 .await?;
@@ -117,7 +124,25 @@ impl Client {
             self.body_of(post("requests/withdraw", links[winner].clone()))
                 .await?;
         }
-        Some(())
+        let link = self
+            .ask_for(&slug, &desks[1], hour(&made["created_at"])? + 1)
+            .await?;
+        let id = self.id_of(post("requests/confirm", link.clone())).await?;
+        self.order(call("POST", &format!("bookings/{id}/approve")))
+            .await?;
+        self.body_of(post("requests/check-in", link))
+            .await
+            .map(drop)
+    }
+
+    /// A new outsider asks for a room. Returns the body with the token of their link.
+    async fn ask_for(&mut self, slug: &str, desk: &str, slot: u64) -> Option<Value> {
+        let email = format!("outsider-{}@example.org", self.key());
+        let body =
+            json!({"desk": desk, "starts_at": instant(slot), "name": "Outsider", "email": email});
+        self.poll(post(&format!("spaces/{slug}/requests"), body), |_| true)
+            .await?;
+        Some(json!({"token": self.request_token(&email)?}))
     }
 
     /// Attendees are replaced, arrive and decline. One of them has visitors, and may delete their account.
@@ -155,16 +180,29 @@ impl Client {
 
         // A series with attendees gets a new time and end, and its room a feed.
         let mut series = meeting(SLOT + 3, json!({"email": "client@example.org"}));
-        (series["rrule"], series["description"]) = ("FREQ=DAILY;COUNT=2".into(), "Agenda".into());
+        (series["rrule"], series["description"]) = ("FREQ=WEEKLY;COUNT=2".into(), "Agenda".into());
         let series = format!(
             "bookings/series/{}",
             self.id_of(post("bookings/series", series).token(&token))
                 .await?
         );
         self.switch();
-        let change = json!({"start_time": "14:00", "until": instant(SLOT + 3 * 24)[..10]});
-        self.body_of(call("PATCH", &series).body(change).token(&token))
+        let change = json!({"start_time": "14:00", "until": instant(SLOT + 14 * 24)[..10]});
+        let changed = self
+            .body_of(call("PATCH", &series).body(change).token(&token))
             .await?;
+        let date = &changed["bookings"][0]["id"];
+        self.body_of(Request::new("POST", routes::ACCEPT).body(json!([as_member, changed["id"]])))
+            .await?;
+        let link = self
+            .body_of(Request::new("POST", routes::LINK).body(date.clone()))
+            .await?;
+        self.switch();
+        self.body_of(post(
+            "attendance",
+            json!({"token": link, "response": "declined", "booking": date}),
+        ))
+        .await?;
         self.body_of(call("POST", &format!("desks/{}/calendar-token", desks[0])).token(&as_member))
             .await?;
         if self.takes_step() {

@@ -8,11 +8,16 @@ use axum::extract::State;
 use axum::http::StatusCode;
 use axum::routing::post;
 use axum::{Json, Router};
+use base64::{Engine, prelude::BASE64_URL_SAFE_NO_PAD};
 use bytes::Bytes;
-use mesto_booking::{codec, decode_reply};
+use mesto_booking::{
+    codec, decode_reply,
+    meetings::{attendee::Response, invitation::Meeting},
+    query,
+};
 use mesto_raft::{Node, Receive};
 use mesto_service::{
-    Context, Failure, Service, Write,
+    Consistency, Context, Failure, Service, Viewer, Write,
     accounts::sso::sign_in::{Attempt, Started},
     accounts::tokens::SecretToken,
 };
@@ -28,6 +33,10 @@ pub(crate) const SIGN_IN: &str = "/simulation/sign-in";
 pub(crate) const PAIR: &str = "/simulation/pair";
 /// Presses the first button of a kind that a display shows. The body is the display's token and the name of the `Action`.
 pub(crate) const PRESS: &str = "/simulation/press";
+/// Accepts an invitation, as its page does. The body is the member's token and the id of the series.
+pub(crate) const ACCEPT: &str = "/simulation/accept";
+/// Returns the token that was emailed to the last attendee of the booking whose id is the body.
+pub(crate) const LINK: &str = "/simulation/link";
 
 /// Passes the body to the node's receiver of newcomers, which they would reach over TLS.
 pub(crate) const JOIN: &str = "/simulation/join";
@@ -42,6 +51,8 @@ pub(super) fn router(service: Arc<Service>, node: &Node) -> Router {
         .route(SIGN_IN, post(sign_in))
         .route(PAIR, post(pair))
         .route(PRESS, post(press))
+        .route(ACCEPT, post(accept))
+        .route(LINK, post(link))
         .with_state(service)
         .route(JOIN, post(join).with_state(newcomers))
 }
@@ -121,6 +132,39 @@ async fn press(
     pressed
         .await
         .map_or_else(|failure| failed(&failure), |_| done(Value::Null))
+}
+
+async fn accept(
+    State(service): State<Arc<Service>>,
+    Json((token, series)): Json<(String, String)>,
+) -> Answer {
+    let accepted = async {
+        let (caller, meeting) = (
+            service.authenticate(&token).await?,
+            Meeting::Series(series.parse().expect("an id")),
+        );
+        let write = Write::unkeyed(&Context::new("simulation"));
+        service
+            .respond(&caller, &write, meeting, Response::Accepted)
+            .await
+    };
+    accepted
+        .await
+        .map_or_else(|failure| failed(&failure), |_| done(Value::Null))
+}
+
+async fn link(State(service): State<Arc<Service>>, Json(id): Json<String>) -> Answer {
+    let read = service.read(Viewer::System, Consistency::Linearizable, |view| {
+        let booking = query::booking(view.store, id.parse().ok()?)?;
+        let token = query::invitation_token(
+            view.store,
+            &booking,
+            query::attendees(view.store, &booking).last()?,
+        )?;
+        Some(BASE64_URL_SAFE_NO_PAD.encode(token.to_bytes()))
+    });
+    read.await
+        .map_or_else(|failure| failed(&failure), |it| done(it.value.into()))
 }
 
 fn done(body: Value) -> Answer {
