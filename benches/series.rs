@@ -6,6 +6,7 @@
 //! cargo bench --bench series
 //! ```
 
+#![expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
 #![expect(clippy::print_stdout, reason = "a report is what this is for")]
 
 use jiff::{Timestamp, ToSpan, tz::TimeZone};
@@ -15,6 +16,9 @@ use serde_json::{Value, json};
 
 const CHANGE_MS_MAX: f64 = 50.0;
 const ROUNDS: u32 = 40;
+
+/// The body of a change in one round.
+type Change = fn(u32) -> Value;
 
 fn people(first: u32) -> Value {
     Value::from_iter((first..first + 50).map(
@@ -46,7 +50,7 @@ async fn main() {
     let series = json!({"desk": rooms[0], "starts_at": format!("{first}T09:00:00Z"), "rrule": "FREQ=WEEKLY;COUNT=52", "attendees": people(0)});
     let series = call(leader, Method::POST, "/bookings/series", &anna, &series).await;
     let path = format!("/bookings/series/{}", series["id"].as_str().expect("an id"));
-    let changes: [(&str, fn(u32) -> Value); 3] = [
+    let changes: [(&str, Change); 3] = [
         (
             "time",
             |round| json!({"start_time": format!("{}:00", 10 + round % 2)}),

@@ -88,7 +88,7 @@ impl Entry<'_> {
             TimerKind::IndexStaff => self.index_some_staff(timer),
             TimerKind::AttendeesExpire => self.expire_attendees(timer),
             TimerKind::RecipientsExpire => {
-                keys::RECIPIENTS.delete(self.store, UserId::from_number(timer.id))
+                keys::RECIPIENTS.delete(self.store, UserId::from_number(timer.id));
             }
             TimerKind::VisitorExpires => self.expire_visitor(timer),
             TimerKind::TeamInvitationExpires => {

@@ -34,6 +34,10 @@ use crate::{
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(
+    clippy::large_enum_variant,
+    reason = "it lives only inside a `Command`, which is as large"
+)]
 pub enum StatementCommand {
     /// Begins to close a month and the earlier ones. The proposer has checked that it has ended in every space. Operator and admins.
     Close { month: Month },

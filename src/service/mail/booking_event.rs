@@ -1,4 +1,4 @@
-//! What one recipient of an email may know of a booking, and the calendar event that they get for it.
+//! The details of a booking that one recipient of an email may see, and the calendar event that they get for it.
 
 use mesto_booking::{
     Actor,

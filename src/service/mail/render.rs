@@ -52,7 +52,7 @@ impl BookingEmail {
         for row in &self.about.rows {
             match row {
                 Row::Title(text) if *wording == Wording::ToAttendee => {
-                    meeting = format!("{} · ", text.as_str())
+                    meeting = format!("{} · ", text.as_str());
                 }
                 Row::Affected(all @ 2..) => dates = format!(" · {}", count("series-dates", *all)),
                 _ => {}

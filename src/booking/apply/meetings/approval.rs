@@ -119,7 +119,7 @@ impl Entry<'_> {
             match decision {
                 Decision::Approve => drop(self.approve(booking.id, None)),
                 Decision::Decline(reason) => {
-                    drop(self.end_request(booking, wanted, reason.clone()))
+                    self.end_request(booking, wanted, reason.clone());
                 }
             }
         }

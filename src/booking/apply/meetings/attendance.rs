@@ -113,7 +113,7 @@ impl Entry<'_> {
         let dates = self.still_to_come(dates)?;
         match response {
             Response::Accepted => {
-                self.atomically(|entry| dates.into_iter().try_for_each(|it| entry.accept(it)))?
+                self.atomically(|entry| dates.into_iter().try_for_each(|it| entry.accept(it)))?;
             }
             Response::Declined => self.decline_dates(dates),
         }
