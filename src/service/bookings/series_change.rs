@@ -314,13 +314,11 @@ fn most_usual<'a>(
     let is_recent = |it: &&Booking| Some(it.interval.starts()) >= series.changed_from.0;
     let has_recent = bookings.iter().any(is_recent);
     let shape = |it: &'a Booking| {
-        let invited = Vec::from_iter(
-            query::attendees(view.store, it)
-                .iter()
-                .filter(|it| it.is_invited())
-                .map(|it| it.number),
-        );
-        let title = view.details(it, Actor::Member(it.user)).title;
+        let BookingDetails {
+            title, attendees, ..
+        } = view.details(it, Actor::Member(it.user));
+        let invited = attendees.iter().filter(|it| it.is_invited());
+        let invited = Vec::from_iter(invited.map(|it| it.number));
         (
             it,
             (
