@@ -19,11 +19,12 @@ fn fill(path: &Path) {
     let directory = open(path).expect("the directory opens");
     let (log, writer) =
         Log::open(directory.engine(), LogOptions::default()).expect("the log opens");
+    // The fixture reads the log as it opens, so nothing may be writing to it yet.
+    let mut state = StateFixture::open(directory.engine());
     let thread = std::thread::spawn(move || writer.run());
     for index in 1..=200 {
         log.append(vec![record(index, vec![7; 300])], ignore());
     }
-    let mut state = StateFixture::open(directory.engine());
     for index in 1..=100 {
         let mut transaction = state.transaction();
         transaction.put(format!("key/{index}").as_bytes(), vec![1; 100]);
