@@ -145,6 +145,9 @@ pub(crate) const CHARGED_DAY: Table<((Month, UserId), DateAndPerson), Day> = Tab
 pub(crate) const TEAM_MONTH: Table<(Month, TeamId), Quantities> = Table::new(0xbb);
 /// No-shows that stay charged, in order of end.
 pub(crate) const CHARGED_NO_SHOW: Table<(UserId, ByEnd), (BookingId, Interval)> = Table::new(0xbc);
+/// The approved times of a host's guest bookings whose changes wait, in order of end.
+pub(crate) const APPROVED_GUEST_TIME: Table<(UserId, ByEnd), (BookingId, Interval)> =
+    Table::new(0xfc);
 /// A user's plan and team up to a month. The plan of [`UserId::NOBODY`] is the default plan.
 pub(crate) const FORMER_MEMBERSHIP: Table<(UserId, Month), PlanAndTeam> = Table::new(0xbd);
 /// A plan up to a month. A deleted plan stays under [`Month::LAST`], and so does a deleted team.

@@ -152,8 +152,7 @@ pub(crate) fn charged_while_waiting(new: Booked, approved: Booked) -> (Option<Bo
         return (Some(new), false);
     }
     if allowance(new) != allowance(approved) {
-        // A guest's booking is listed under one time only.
-        return (Some(new), !new.is_guest);
+        return (Some(new), true);
     }
     let added_ms = new
         .interval

@@ -105,9 +105,11 @@ fn others_ending_after(
     let guests = keys::guest_of_host::ending_after(store, user, moment, MAX_LISTED);
     let after = Some((moment, BookingId::from_number(u64::MAX)));
     let no_shows = keys::CHARGED_NO_SHOW.list_of(store, user, after, MAX_LISTED);
+    let approved = keys::APPROVED_GUEST_TIME.list_of(store, user, after, MAX_LISTED);
     guests
         .into_iter()
         .map(|it| (it.booking, it.interval))
+        .chain(approved)
         .chain(no_shows)
 }
 

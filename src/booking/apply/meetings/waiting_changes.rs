@@ -5,7 +5,7 @@ use crate::{
     bookings::booking::Booking,
     format::Added,
     ids::{BookingId, UserId},
-    instant::{Interval, MINUTE_MS},
+    instant::{Instant, Interval, MINUTE_MS},
     keys::{self, desk_sheet::Taken, user_sheet::Stay},
     text::Notice,
 };
@@ -43,6 +43,12 @@ fn reserved_lines(booking: &Booking, approved: &Booking) -> (Vec<Taken>, Vec<Sta
     )
 }
 
+/// A guest is on none of the host's sheets, so the approved time that the host is charged for has a record of its own.
+fn key_for_host(approved: &Booking) -> Option<(UserId, (Instant, BookingId))> {
+    (approved.is_guest() && approved.user != UserId::NOBODY)
+        .then(|| (approved.user, (approved.interval.ends(), approved.id)))
+}
+
 impl Entry<'_> {
     pub(in crate::apply) fn reserve_approved_time(&mut self, booking: &Booking) {
         let Some(approved) = booking.as_approved() else {
@@ -54,6 +60,9 @@ impl Entry<'_> {
         }
         for line in stays {
             keys::user_sheet::insert(self.store, booking.user, approved.kind(), line);
+        }
+        if let Some(key) = key_for_host(&approved) {
+            keys::APPROVED_GUEST_TIME.put(self.store, key, &(approved.id, approved.interval));
         }
     }
 
@@ -67,6 +76,9 @@ impl Entry<'_> {
         }
         for line in stays {
             keys::user_sheet::remove(self.store, booking.user, approved.kind(), line);
+        }
+        if let Some(key) = key_for_host(&approved) {
+            keys::APPROVED_GUEST_TIME.delete(self.store, key);
         }
         self.promotion
             .freed

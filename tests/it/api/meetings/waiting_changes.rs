@@ -331,3 +331,47 @@ async fn erasing_a_guests_account_leaves_the_hosts_description() {
         [&Value::Null, &json!("Agenda")]
     );
 }
+
+#[tokio::test]
+async fn a_guests_approved_time_keeps_the_hosts_allowance() {
+    for (verb, march, april) in [("/decline", "2/2", "0/2"), ("/approve", "0/2", "1/2")] {
+        let club = Club::with_front_desk(&["anna"]).await;
+        club.rules(json!({"approval": true, "guests_per_member": 1}))
+            .await;
+        let plan = json!({"name": "Host", "allowances": [hours(2, "room")], "charges_guests": true});
+        club.app.give_plan(&email("anna"), &plan).await;
+        let guest = json!({"guest": {"name": "Otto"}});
+        let booking = club.meeting("anna", ("03-10", 9, 11), guest).await;
+        club.decide(&booking, "/approve").await;
+        club.ask_for(&booking, span("04-20", 9, 10)).await;
+        let own = club.try_meeting("anna", ("03-20", 9, 10), json!({})).await;
+        own.is_problem(409, "quota_exceeded");
+        club.decide(&booking, verb).await;
+        for (month, used) in [("03", march), ("04", april)] {
+            assert_eq!(
+                club.lines_with(month, "allowance").await,
+                [format!("anna plan_allowance {used}")]
+            );
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_booking_whose_change_waits_is_one_open_booking() {
+    let rules = json!({"approval": true, "open_bookings_per_user": 2});
+    let (club, booking) = with_approved(rules, json!({})).await;
+    club.ask_for(&booking, span("03-11", 9, 10)).await;
+    club.meeting("anna", ("03-12", 9, 10), json!({})).await;
+    let third = club.try_meeting("anna", ("03-13", 9, 10), json!({})).await;
+    third.is_problem(409, "quota_exceeded");
+}
+
+#[tokio::test]
+async fn asking_for_a_change_does_not_escape_the_cancellation_deadline() {
+    let rules = json!({"approval": true, "cancel_notice_minutes": 24 * 60});
+    let (club, booking) = with_approved(rules, json!({})).await;
+    club.ask_for(&booking, span("03-20", 9, 10)).await;
+    club.go_to("03-09", 15).await;
+    let cancelled = club.call("anna", post(&path(&booking, "/cancel"))).await;
+    cancelled.is_problem(409, "too_late_to_cancel");
+}
