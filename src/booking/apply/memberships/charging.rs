@@ -56,12 +56,24 @@ impl Entry<'_> {
         if place(old) == place(new) {
             return;
         }
-        if old.is_active() {
+        if old.is_active() && !self.has_nothing_to_refund(old, new) {
             self.mark_unsettled(old, Cause::Other);
         }
         if new.is_active() {
             self.mark_unsettled(new, Cause::Booked(self.stamp.index));
         }
+    }
+
+    /// Whether a booking is cancelled in months without charges, which spares reading its user's terms.
+    fn has_nothing_to_refund(&self, old: &Booking, new: &Booking) -> bool {
+        let is_charged = |month| {
+            keys::SETTLED_MONTH
+                .get(self.store, (month, old.user))
+                .is_some()
+        };
+        new.cancelled_at.is_some()
+            && format::charges_by_date(self.stamp.format)
+            && !Booked::from(old).months().any(is_charged)
     }
 
     /// As [`Self::mark_unsettled`], for a booking whose space has a new time zone. If it has spent a pass, it does so on its new date.
