@@ -724,6 +724,14 @@ pub enum Command {
         since: Since<9>,
         command: crate::statements::StatementCommand,
     },
+    /// [Undoes](crate::bookings::undo) a new booking, with the rest of its series or group. Whoever made it.
+    UndoCreation { since: Since<9>, booking: BookingId },
+    /// Changes a room's description, photo or own rules. Operator and admins.
+    ChangeRoom {
+        since: Since<9>,
+        desk: DeskId,
+        change: crate::spaces::room::RoomChange,
+    },
 }
 
 /// The destination of a move: see [`Command::MoveBooking`].

@@ -37,6 +37,7 @@
 //! | 9 | emailed invitations to register; the mark of a booking whose place is unavailable; webhooks for every change |
 //! | 9 | stored sales, closed months, waivers, recorded visits, the next team, and names for invoices |
 //! | 9 | a series as one event, descriptions, replies to invitations, changes that wait for approval, and the feeds of rooms |
+//! | 9 | a room's description, photo and own rules; attendees who are invited by name |
 
 use std::cell::Cell;
 
@@ -193,6 +194,8 @@ gates! {
     has_invitations = 9;
     /// Whether the daily limit counts outside addresses instead of emails, and an organiser takes one seat.
     counts_recipients = 9;
+    /// Whether whoever made a booking can [undo](crate::bookings::undo) it, and a display books up to two hours.
+    lets_makers_undo = 9;
 }
 
 thread_local! {

@@ -169,6 +169,10 @@ text!(
     Description, 1_500, lines
 );
 text!(
+    /// The description of a room. It may have several lines.
+    RoomDescription, 500, lines
+);
+text!(
     /// The street address of a space.
     StreetAddress, 200, line
 );

@@ -142,6 +142,9 @@ pub const IMAGE_MEGAPIXELS_MAX: u64 = 50;
 pub const IMAGE_SIDE_PIXELS: u32 = 20_000;
 /// The longest side of a hall's picture as it is stored.
 pub const HALL_IMAGE_SIDE_PIXELS: u32 = 2_400;
+/// The longer side of a room's photo as it is stored, and its size.
+pub const ROOM_PHOTO_SIDE_PIXELS: u32 = 1_200;
+pub const ROOM_PHOTO_BYTES: usize = 300 * 1024;
 /// The largest width and height of the logo as it is stored.
 pub const LOGO_PIXELS: (u32, u32) = (640, 192);
 /// The largest logo as it is stored. Every email carries it.

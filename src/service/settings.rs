@@ -52,6 +52,15 @@ impl Service {
         read.ok().and_then(|it| it.value).unwrap_or(0)
     }
 
+    /// Whether only invited people can register, as this node knows.
+    #[must_use]
+    pub fn is_by_invitation(&self) -> bool {
+        let read = self.read_local(|view| {
+            self.settings_in(view).registration == mesto_booking::settings::Registration::Invitation
+        });
+        read.is_ok_and(|it| it.value)
+    }
+
     fn settings_in(&self, view: &ReadView<'_>) -> Settings {
         query::settings_in_force(view.store, self.replica.format())
     }

@@ -160,7 +160,9 @@ pub fn image_response(
     let cache = match (info.owner, version.0.as_ref() == Some(&id)) {
         (ImageOwner::Logo, true) => "public, max-age=31536000, immutable",
         // A shared cache must not show strangers the hall of a private space.
-        (ImageOwner::Hall(_), true) => "private, max-age=31536000, immutable",
+        (ImageOwner::Hall(_) | ImageOwner::Room(..), true) => {
+            "private, max-age=31536000, immutable"
+        }
         (_, false) => "private, no-cache",
     };
     let tag = HeaderValue::try_from(format!("\"{id}\"")).expect("an id is visible ASCII");

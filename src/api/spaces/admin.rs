@@ -255,9 +255,9 @@ pub(crate) async fn show_desk(
     Ok(JsonResponse::ok(result, |desk| DeskBody::for_admin(&desk)).version(|desk| desk.version))
 }
 
-/// Switch a desk on or off, or assign it
+/// Switch a desk on or off, assign it, or change a room
 ///
-/// The desk's bookings stay. To change its position or amenities, change its hall.
+/// The fields of a room are sent without `active` and `assigned_to`. The desk's bookings stay. To change its position or amenities, change its hall.
 #[utoipa::path(patch, path = "/api/v1/admin/desks/{id}", tag = "admin", operation_id = "change_desk", request_body = DeskSwitch,
     params(("id" = String, Path, description = "The desk's id")),
     responses((status = 200, description = "The desk as it is now", body = DeskBody), (status = 409, description = "`archived`")))]
@@ -269,7 +269,16 @@ pub(crate) async fn switch_desk(
 ) -> Result<JsonResponse<DeskBody>, Problem> {
     let desk = id_in_path(&id, "desk")?;
     let (service, write) = (&app.service, &request.write);
+    let room = request.value.of_room()?;
+    let changes_room = room != mesto_booking::spaces::room::RoomChange::default();
     let result = match (request.value.assigned_to, request.value.active) {
+        (None, None) if changes_room => {
+            service.change_room(&admin, write, desk, room, None).await?
+        }
+        _ if changes_room => {
+            let why = "send the fields of a room without active and assigned_to";
+            return Err(Problem::field("", "conflicting", why));
+        }
         (Some(owner), active) => {
             service
                 .assign_desk(&admin, write, desk, owner.as_deref(), active)

@@ -110,7 +110,8 @@ impl Entry<'_> {
     /// Deletes a desk and takes it out of its blocks. Returns how many records that took.
     fn delete_desk(&mut self, desk: &Desk) -> usize {
         let blocks = crate::query::blocks_of_desk(self.store, desk);
-        let records = 1 + blocks.len();
+        let photo = desk.room.0.as_ref().and_then(|it| it.photo);
+        let records = 1 + blocks.len() + self.delete_image(photo);
         for mut block in blocks {
             block.desks.retain(|other| *other != desk.id);
             if block.desks.is_empty() {

@@ -42,6 +42,7 @@ mod memberships;
 mod preview;
 mod reminders;
 mod removal;
+mod rooms;
 mod running;
 mod settings;
 mod statements;
@@ -552,6 +553,8 @@ impl<'a> Entry<'a> {
                 Ok(Outcome::Done)
             }
             Command::Statement { command, .. } => self.decide_statement(command),
+            Command::UndoCreation { booking, .. } => self.undo_creation(booking),
+            Command::ChangeRoom { desk, change, .. } => self.change_room(desk, change),
         }
     }
 }

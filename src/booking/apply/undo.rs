@@ -1,4 +1,4 @@
-//! Undo: restoring a cancelled booking, and taking back a check-in or a booking that staff have just made.
+//! Undo: restoring a cancelled booking, and taking back a check-in or a new booking.
 //!
 //! A restored booking keeps its id, and with it its series, group, title, guest and check-in. It is judged as a new booking is.
 
@@ -9,6 +9,7 @@ use crate::{
         admission::Admission,
         booking::Booking,
         judge::{check_coherent, guests::check_room_for},
+        undo,
     },
     command::{Placement, UNDO_WITHIN_MS},
     format::{self, Added},
@@ -51,6 +52,17 @@ impl Entry<'_> {
             return Ok(Outcome::Booking(self.cancel(booking)));
         }
         self.cancel_booking(id, None, None)
+    }
+
+    pub(super) fn undo_creation(&mut self, id: BookingId) -> Result<Outcome, Refusal> {
+        let authority = self.authority()?;
+        for booking in undo::by_maker(self.view(), self.actor, id).ok_or(Refusal::Forbidden)? {
+            if booking.is_running(self.now()) && !authority.manages(booking.space) {
+                keys::RUNNING_UNDO.put(self.store, booking.user, &booking.local.date);
+            }
+            self.cancel(booking);
+        }
+        Ok(Outcome::Booking(self.stored_booking(id)))
     }
 
     pub(super) fn restore_booking(

@@ -14,4 +14,5 @@ pub mod origin;
 pub mod recurrence;
 pub mod review;
 pub mod sheet;
+pub mod undo;
 pub mod waitlist;

@@ -1,4 +1,4 @@
-//! Stored images: the logo, and the picture of each hall's floor.
+//! Stored images: the logo, the picture of each hall's floor, and the photos of rooms.
 //!
 //! An image is larger than a command and than a stored value, so it is uploaded in parts and stored in chunks. It is *pending* until
 //! one more command makes it its owner's and deletes the one before; readers therefore see one whole image or the other. A timer
@@ -8,7 +8,12 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{codec, ids::HallId, instant::Instant};
+use crate::{
+    codec,
+    format::Since,
+    ids::{DeskId, HallId},
+    instant::Instant,
+};
 
 /// The largest stored image.
 pub const MAX_IMAGE_BYTES: usize = 1024 * 1024;
@@ -46,6 +51,7 @@ impl fmt::Display for ImageId {
 pub enum ImageOwner {
     Logo,
     Hall(HallId),
+    Room(Since<9>, DeskId),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

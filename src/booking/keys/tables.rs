@@ -218,6 +218,12 @@ pub(crate) const HISTORY_PROGRESS: Single<Option<BookingId>> = Single::new(0xd5)
 /// By the end of the group's time.
 pub(crate) const GROUP_OF_ORGANISER: Table<(UserId, (Instant, GroupId)), GroupId> =
     Table::new(0xd6);
+/// The last date on which a member's running booking was undone.
+pub(crate) const RUNNING_UNDO: Table<UserId, LocalDate> = Table::new(0xf9);
+/// The start of the last booking that a display undid in a room.
+pub(crate) const DISPLAY_UNDO: Table<DeskId, Instant> = Table::new(0xfa);
+/// The bookings that opened a door while they could still be undone.
+pub(crate) const OPENED_DOOR: Index<BookingId> = Index::new(0xfb);
 pub(crate) const GROUP: Table<GroupId, Group> = Table::new(0x27);
 pub(crate) const SERIES: Table<SeriesId, Series> = Table::new(0x28);
 pub(crate) const WAIT: Table<WaitId, Wait> = Table::new(0x2c);

@@ -21,9 +21,16 @@ pub(crate) fn get(store: &dyn Store, space: SpaceId, zone: ZoneId) -> Option<Zon
     TABLE.get(store, (space, zone))
 }
 
-/// The rules of the desk's zone, if it has some of its own.
+/// The rules that a desk has in place of its space's: its zone's, and over those a room's own.
 pub(crate) fn of_desk(store: &dyn Store, desk: &Desk) -> Option<ZoneRules> {
-    get(store, desk.space, desk.zone?)
+    let of_zone = desk.zone.and_then(|zone| get(store, desk.space, zone));
+    let Some(room) = desk.room() else {
+        return of_zone;
+    };
+    let mut rules = of_zone.unwrap_or_default();
+    rules.approval.0 = room.approval.map(Some).or(rules.approval.0);
+    rules.public_requests.0 = room.public_requests.map(Some).or(rules.public_requests.0);
+    Some(rules)
 }
 
 /// The limits that apply to a desk.

@@ -22,13 +22,19 @@ pub const MAX_ATTENDEES_EVER: usize = 100;
 pub struct Person {
     pub email: Option<Email>,
     pub name: Option<DisplayName>,
+    /// Set if the organiser has picked a member by name. The address is then not shown to them.
+    pub is_picked: Added<9, ()>,
 }
 
 impl Person {
-    /// Whether both mean the same person: by address, or by name if neither has one.
+    /// Whether both mean the same person: by address, or by name if the organiser knows neither's address.
     #[must_use]
     pub fn is(&self, other: &Person) -> bool {
-        self.email == other.email && (self.email.is_some() || self.name == other.name)
+        match (&self.email, &other.email) {
+            (Some(own), Some(others)) => own == others,
+            (None, None) => self.name == other.name,
+            _ => self.name == other.name && self.is_picked.0.or(other.is_picked.0).is_some(),
+        }
     }
 
     /// The name, or else the address.

@@ -3,6 +3,7 @@
 use crate::{
     authorization::require_admin,
     command::{Actor, Placement},
+    format::{self, Since},
     ids::{BookingId, DeskId, DeviceId, SpaceId},
     instant::{HOUR_MS, Instant, MINUTE_MS},
     named::named,
@@ -19,8 +20,16 @@ pub const MAX_DESKS_PER_DEVICE: usize = 64;
 pub const PAIRING_TTL_MS: u64 = 10 * MINUTE_MS;
 /// How long before a booking a door lets its people in, and a display checks it in.
 pub const EARLY_ENTRY_MS: u64 = 30 * MINUTE_MS;
+
 /// A display books or adds this much at most, unless it is a single slot.
-pub const MAX_BOOKED_AT_DISPLAY_MS: u64 = HOUR_MS;
+#[must_use]
+pub fn max_booked_at_display_ms(format: u32) -> u64 {
+    if format::lets_makers_undo(format) {
+        2 * HOUR_MS
+    } else {
+        HOUR_MS
+    }
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DeviceKind {
@@ -80,6 +89,8 @@ pub enum DeviceAction {
     },
     /// At a door: checks in what [`entry`](crate::query::entry) finds for this address.
     Enter { email: Email },
+    /// At a display: [undoes](crate::bookings::undo) a booking that it has just made.
+    Undo { since: Since<9>, booking: BookingId },
 }
 
 impl Device {

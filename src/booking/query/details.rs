@@ -134,6 +134,18 @@ pub fn booking_details(
         .and_then(|it| super::desk(store, it.desk));
     let sees_answers = is(Holder) || is(Guest) && request_token.0.is_some();
     attendees.retain(|it| is(Holder) && it.state != Attendance::Removed);
+    let is_staff = || match reader {
+        Reader::Account(actor) | Reader::Proposer { actor, .. } => {
+            authority(store, actor).is_ok_and(|it| it.manages(booking.space))
+        }
+        _ => false,
+    };
+    for picked in attendees
+        .iter_mut()
+        .filter(|it| it.person.is_picked.0.is_some() && !is_staff())
+    {
+        picked.person.email = None;
+    }
     Some(BookingDetails {
         title: title.filter(|_| is(Holder) || is(Attendee)),
         guest: guest.filter(|_| is(Holder) || is(Guest)),

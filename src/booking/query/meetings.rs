@@ -261,6 +261,19 @@ pub struct EntryRights {
 }
 
 impl EntryRights {
+    /// The bookings whose Undo this entry ends. An invitation counts only if nothing else admits the person.
+    #[must_use]
+    pub fn undoable(&self, view: View<'_>) -> Vec<BookingId> {
+        let is_visit = self.bookings.is_empty() && self.assigned.is_empty();
+        let attended = self.attended.iter().filter(|_| is_visit).map(|(it, _)| it);
+        let open = self
+            .bookings
+            .iter()
+            .chain(attended)
+            .filter(|it| crate::bookings::undo::is_open(view, it));
+        open.map(|it| it.id).collect()
+    }
+
     /// The meetings at which coming in is an arrival. An invitation must not tell its organiser when a member comes to their own desk.
     pub fn arrivals(&self) -> impl Iterator<Item = &(Booking, Attendee)> {
         let is_visit = self.bookings.is_empty() && self.assigned.is_empty();

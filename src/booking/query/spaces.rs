@@ -93,7 +93,7 @@ pub fn spaces_in_use(
     page(limit, list, |space| space.id)
 }
 
-/// The own rules of a desk's zone, if it has some.
+/// The rules that a desk has in place of its space's, if any.
 #[must_use]
 pub fn zone_rules(store: &dyn Store, desk: &Desk) -> Option<ZoneRules> {
     keys::zone_rules::of_desk(store, desk)

@@ -6,6 +6,7 @@ use super::{
     desk_kind::{DeskKind, MAX_CAPACITY, MIN_DESK_SIDE, Size},
     layout::{MAX_FEATURES, MAX_PLAN_SIDE, Plan, Point, check},
     removal::Archived,
+    room::Room,
 };
 use crate::{
     format::Added,
@@ -46,6 +47,8 @@ pub struct Desk {
     pub archived: Added<7, Archived>,
     /// Set if the desk is assigned to a member.
     pub assignment: Added<7, Assignment>,
+    /// See [`Desk::room()`].
+    pub room: Added<9, Box<Room>>,
 }
 
 /// The attributes of a desk that an admin sets. `Z` is the type that identifies its zone.
@@ -114,6 +117,7 @@ impl Desk {
             version: old.map_or(0, |old| old.version) + 1,
             archived: Added(None),
             assignment: Added(old.and_then(|old| old.assignment.0.clone())),
+            room: Added(old.and_then(|old| old.room.0.clone())),
         }
     }
 
@@ -143,6 +147,21 @@ impl Desk {
     #[must_use]
     pub fn kind(&self) -> DeskKind {
         self.kind.0.unwrap_or_default()
+    }
+
+    /// Its description, photo and own rules, if it is a room that has any. They rest while it is of another kind.
+    #[must_use]
+    pub fn room(&self) -> Option<&Room> {
+        self.room
+            .0
+            .as_deref()
+            .filter(|_| self.kind() == DeskKind::Room)
+    }
+
+    /// Whether it needs approval by a rule of its own, which forbids booking the running slot.
+    #[must_use]
+    pub fn has_own_approval(&self) -> bool {
+        self.room().is_some_and(|it| it.approval == Some(true))
     }
 
     #[must_use]

@@ -8,4 +8,5 @@ pub mod former;
 pub mod layout;
 pub mod recount;
 pub mod removal;
+pub mod room;
 pub mod rules;

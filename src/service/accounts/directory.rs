@@ -111,6 +111,8 @@ struct Matcher<'a> {
     plan: Option<Option<MembershipPlanId>>,
     team: Option<Option<TeamId>>,
     prefix: Option<AddressPrefix>,
+    /// The teams whose names the words find.
+    named_teams: Vec<TeamId>,
 }
 
 impl<'a> Matcher<'a> {
@@ -135,6 +137,15 @@ impl<'a> Matcher<'a> {
             team: team.transpose()?,
             plan: plan.transpose()?,
             prefix: search.filter.email.as_deref().map(AddressPrefix::new),
+            named_teams: if search.words.is_empty() {
+                Vec::new()
+            } else {
+                query::teams(view.store)
+                    .into_iter()
+                    .filter(|it| search.words.matches(&[it.name.as_str()]))
+                    .map(|it| it.id)
+                    .collect()
+            },
         })
     }
 
@@ -144,7 +155,13 @@ impl<'a> Matcher<'a> {
             && self.plan.is_none_or(|plan| user.plan.0 == plan)
             && self.team.is_none_or(|team| user.team() == team)
             && self.prefix.as_ref().is_none_or(has_prefix)
-            && self.search.words.matches(&[user.name(), address(user)])
+            && (self.search.words.matches(&[user.name(), address(user)])
+                || user.team().is_some_and(|it| self.named_teams.contains(&it))
+                || user
+                    .phone
+                    .0
+                    .as_ref()
+                    .is_some_and(|it| self.search.words.matches_phone(it.as_str())))
     }
 }
 

@@ -1,8 +1,8 @@
 //! Undo: restoring a cancelled booking, and taking back a check-in or a new booking.
 
 use mesto_booking::{
-    Command,
-    bookings::{booking::Booking, info::NewInfo},
+    Command, Instant,
+    bookings::{booking::Booking, info::NewInfo, undo},
     format::{self, Since},
     ids::BookingId,
     ledger::{Event, EventKind},
@@ -46,6 +46,34 @@ impl Service {
             booking,
         };
         self.propose_and_show(caller.actor(), write, command).await
+    }
+
+    /// Undoes a booking that the caller has just made, with the rest of its series or group.
+    ///
+    /// # Errors
+    /// Refused as forbidden if [`Self::undo_deadline`] has none.
+    #[crate::boxed]
+    pub async fn undo_creation(
+        &self,
+        caller: &Caller,
+        write: &Write,
+        booking: BookingId,
+    ) -> Result<Indexed<ShownBooking>, Failure> {
+        let command = Command::UndoCreation {
+            since: Since,
+            booking,
+        };
+        self.propose_and_show(caller.actor(), write, command).await
+    }
+
+    /// Until when the caller can [undo](mesto_booking::bookings::undo) a booking, as this node knows.
+    #[must_use]
+    pub fn undo_deadline(&self, caller: &Caller, booking: &Booking) -> Option<Instant> {
+        let read = self.read_local(|view| {
+            undo::is_open(view.judged(), booking)
+                && undo::by_maker(view.judged(), caller.actor(), booking.id).is_some()
+        });
+        read.ok()?.value.then(|| undo::deadline(booking))
     }
 
     /// The host of a walk-in whom staff seat: nobody, or the caller until the cluster's format allows that.

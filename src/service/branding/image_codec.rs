@@ -24,6 +24,7 @@ use super::{
 };
 use crate::limits::{
     HALL_IMAGE_SIDE_PIXELS, IMAGE_MEGAPIXELS_MAX, IMAGE_SIDE_PIXELS, LOGO_BYTES, LOGO_PIXELS,
+    ROOM_PHOTO_BYTES, ROOM_PHOTO_SIDE_PIXELS,
 };
 
 /// The memory that a decoder may allocate in addition to the pixels, for example for a compressed colour profile.
@@ -33,6 +34,10 @@ const JPEG_QUALITY: u8 = 85;
 pub(super) fn convert(owner: ImageOwner, file: &[u8]) -> Result<Image, ImageError> {
     let (mut bounds, max_bytes) = match owner {
         ImageOwner::Logo => (LOGO_PIXELS, LOGO_BYTES),
+        ImageOwner::Room(..) => (
+            (ROOM_PHOTO_SIDE_PIXELS, ROOM_PHOTO_SIDE_PIXELS),
+            ROOM_PHOTO_BYTES,
+        ),
         ImageOwner::Hall(_) => (
             (HALL_IMAGE_SIDE_PIXELS, HALL_IMAGE_SIDE_PIXELS),
             MAX_IMAGE_BYTES,

@@ -124,7 +124,7 @@ impl Service {
         Ok(self.propose(admin.actor(), write, command).await?.index)
     }
 
-    /// An image that this view's branding or one of its halls names.
+    /// An image that this view's branding or one of its halls or rooms names.
     pub(crate) fn image_in(&self, view: &ReadView<'_>, id: ImageId) -> Option<Image> {
         if let Some(image) = self.images.cache.lock().get(&id) {
             return Some(image.clone());
@@ -138,7 +138,7 @@ impl Service {
     }
 
     /// Decodes an uploaded file and re-encodes it, off the async threads.
-    pub(super) async fn convert_image(
+    pub(crate) async fn convert_image(
         &self,
         owner: ImageOwner,
         file: Bytes,
@@ -154,13 +154,13 @@ impl Service {
         let converted = converted.map_err(|_| Failure::Internal("an image decoder panicked"))?;
         let pointer = match owner {
             ImageOwner::Logo => "/logo",
-            ImageOwner::Hall(_) => "/image",
+            ImageOwner::Hall(_) | ImageOwner::Room(..) => "/image",
         };
         converted.map_err(|error| Failure::field(pointer, error.code(), error.to_string()))
     }
 
     /// Uploads the parts of an image that the state lacks, then proposes the command that puts it in use.
-    pub(super) async fn propose_with_image(
+    pub(crate) async fn propose_with_image(
         &self,
         admin: &Admin,
         write: &Write,

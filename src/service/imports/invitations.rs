@@ -7,8 +7,9 @@
 use mesto_booking::{
     Actor, Command, Instant, Refusal,
     accounts::token::Purpose,
-    format::{self, Since},
+    format::{self, Added, Since},
     ids::UserId,
+    imports::{Batch, MemberRow},
     instant::DAY_MS,
     query,
     secret::{KeySecret, TokenHash},
@@ -18,6 +19,7 @@ use crate::{
     Admin, Context, Failure, Service, Write,
     accounts::{sessions::Secret, tokens::SecretToken},
     mail::PASSWORD_RESET_PATH,
+    write::outcome,
 };
 
 /// The minimum number of days for which an issued link is valid, as the email states.
@@ -28,6 +30,51 @@ impl Service {
     #[must_use]
     pub fn sends_email(&self) -> bool {
         !self.mail_queue.is_off()
+    }
+
+    /// Emails their invitation to those of these members who have no password and have not been sent one. Returns how many that were.
+    #[crate::boxed]
+    pub async fn invite_members(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        users: &[UserId],
+    ) -> Result<u16, Failure> {
+        if !self.sends_email() {
+            return Err(Failure::MailOff);
+        }
+        let rows = self.read_as_admin(admin, |view| {
+            let row = |email| MemberRow {
+                email,
+                name: None,
+                role: None,
+                plan: None,
+                phone: Added(None),
+                team: Added(None),
+            };
+            let users = users.iter().filter_map(|id| query::user(view.store, *id));
+            Vec::from_iter(
+                users
+                    .filter(mesto_booking::accounts::account::User::is_active)
+                    .filter_map(|it| it.email)
+                    .map(row),
+            )
+        });
+        let batch = Batch::Members {
+            rows: rows.await?.value,
+            invite: true,
+        };
+        let proposed = self
+            .propose(
+                admin.actor(),
+                write,
+                Command::Import {
+                    since: Since,
+                    batch,
+                },
+            )
+            .await?;
+        Ok(outcome!(proposed, Batch)?.value.invited)
     }
 
     /// The path and query of the link with which an imported member sets their password. No email is sent. The link works only

@@ -2,12 +2,13 @@
 
 use mesto_booking::{
     Actor, Instant, Interval,
-    bookings::booking::Booking,
+    bookings::{booking::Booking, undo},
+    format::Since,
     ids::{BookingId, DeskId},
     instant::DAY_MS,
     meetings::{
         MeetingCommand,
-        device::{Device, DeviceAction, DeviceKind, EARLY_ENTRY_MS, MAX_BOOKED_AT_DISPLAY_MS},
+        device::{Device, DeviceAction, DeviceKind, EARLY_ENTRY_MS, max_booked_at_display_ms},
     },
     query::{self, Reader},
     spaces::layout::{Desk, DeskKind},
@@ -42,6 +43,8 @@ pub struct Screen {
 pub struct RoomNow {
     pub desk: Desk,
     pub state: RoomState,
+    /// From the first to the last slot of today.
+    pub open: Option<Interval>,
     /// The running meeting and the later ones of today.
     pub meetings: Vec<Meeting>,
     /// The buttons; a lobby's display has none.
@@ -63,19 +66,21 @@ pub enum RoomState {
 
 #[derive(Debug, Clone)]
 pub struct Meeting {
+    pub id: BookingId,
     pub interval: Interval,
     /// `None` also where the display hides titles, or the booking is pending.
     pub title: Option<Title>,
     pub is_checked_in: bool,
 }
 
-/// A button of a display. Each names the end that the meeting would have.
+/// A button of a display. An instant is the end that the meeting would have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Action {
     CheckIn(BookingId),
     Book(DeskId, Instant),
     Extend(BookingId, Instant),
     End(BookingId, Instant),
+    Undo(BookingId),
 }
 
 impl Service {
@@ -211,13 +216,16 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
                 .and_then(|it| it.early_end)
                 .map(|at| Action::End(booking.id, at)),
         );
+        if undo::is_open_at_display(view.judged(), display.id, booking) {
+            actions.push(Action::Undo(booking.id));
+        }
     } else if is_open && !query::is_kept_for_teams(view.store, desk) {
         let slots = std::iter::successors(slot, |it| schedule.slot_at(it.ends()));
         let slots = slots
             .take_while(|it| may_add(it, rules.buffer_minutes))
             .zip(1u16..);
         let fits = |(it, count): &(Interval, u16)| {
-            (*count == 1 || it.ends().ms_since(view.now) <= MAX_BOOKED_AT_DISPLAY_MS)
+            (*count == 1 || it.ends().ms_since(view.now) <= max_booked_at_display_ms(view.format))
                 && rules.longest_slots.is_none_or(|max| *count <= max)
         };
         let ends = slots
@@ -228,12 +236,16 @@ fn room(view: &ReadView<'_>, display: &Device, desk: &Desk) -> Result<RoomNow, F
     actions.retain(|_| display.settings.desks.contains(&desk.id));
     let shows_titles = display.settings.shows_titles;
     let meeting = |it: &Booking| Meeting {
+        id: it.id,
         interval: it.interval,
         title: view.details(it, Reader::Display { shows_titles }).title,
         is_checked_in: it.checked_in_at.is_some(),
     };
     Ok(RoomNow {
         desk: desk.clone(),
+        open: schedule
+            .date_of(view.now)
+            .and_then(|it| crate::spaces::availability::span(&schedule.slots(it))),
         state,
         meetings: bookings.iter().map(meeting).collect(),
         actions,
@@ -248,6 +260,10 @@ fn command(view: &ReadView<'_>, display: &Device, action: Action) -> Result<Devi
     };
     Ok(match action {
         Action::CheckIn(booking) => DeviceAction::CheckIn { booking },
+        Action::Undo(booking) => DeviceAction::Undo {
+            since: Since,
+            booking,
+        },
         Action::Book(desk, _) if !display.settings.desks.contains(&desk) => {
             return Err(Failure::NotFound("desk"));
         }

@@ -41,7 +41,8 @@ impl Service {
                 || !rights.attended.is_empty()
                 || rights.assigned.iter().any(|it| is_open(view, it));
             let is_awaited = rights.bookings.iter().any(|it| it.checked_in_at.is_none())
-                || rights.arrivals().next().is_some();
+                || rights.arrivals().next().is_some()
+                || !rights.undoable(view.judged()).is_empty();
             Ok((is_allowed, is_awaited))
         });
         let Indexed {

@@ -154,6 +154,20 @@ impl Service {
         read.await?.transpose()
     }
 
+    /// The spaces that have a room for the public, private ones too, as this node knows.
+    #[must_use]
+    pub fn spaces_with_public_rooms(&self) -> Vec<Space> {
+        let read = self.read_local(|view| {
+            let spaces = query::spaces(view.store, None, query::MAX_PAGE_ITEMS)
+                .items
+                .into_iter();
+            spaces
+                .filter(|it| self.open_rooms(view, &it.id.to_string()).is_ok())
+                .collect()
+        });
+        read.map(|it| it.value).unwrap_or_default()
+    }
+
     fn open_rooms(&self, view: &ReadView<'_>, space: &str) -> Result<(Space, Vec<Desk>), Failure> {
         let whole = query::space_id(view.store, space).and_then(|id| self.whole_space(view, id));
         let whole = whole.ok_or(Failure::NotFound("space"))?;

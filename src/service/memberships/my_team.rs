@@ -51,6 +51,13 @@ pub struct TeamMember {
 }
 
 impl Service {
+    /// Whether the caller manages a team, as this node knows.
+    #[must_use]
+    pub fn manages_team(&self, caller: &Caller) -> bool {
+        let read = self.read_local(|view| query::managed_team(view.store, caller.actor()));
+        read.is_ok_and(|it| it.value.is_some())
+    }
+
     /// The caller's team in a month, by default the current one; `None` without a team.
     #[crate::boxed]
     pub async fn my_team(

@@ -358,6 +358,7 @@ fn free(
             let (variant, occupancy) = (of_desk(desk), occupancy.at(desk));
             let is_free = |slot: &Slot| {
                 variant.slots.contains(slot)
+                    && (slot.interval.starts() > view.now || !desk.has_own_approval())
                     && occupancy
                         .obstacle(slot.interval, variant.buffer_minutes, None)
                         .is_none()

@@ -409,7 +409,8 @@ fn cells(
         let occupancy = occupancy.at(&desk);
         let (variant, _) = of_zone(desk.zone);
         let is_walk_in = |slot: &Slot| {
-            (always_running || variant.offers_running) && slot.interval.contains(view.now)
+            (always_running || variant.offers_running && !desk.has_own_approval())
+                && slot.interval.contains(view.now)
         };
         let is_in_plan = is_in_plan(&desk);
         let cell =

@@ -2,6 +2,7 @@
 
 pub mod availability;
 pub mod blocks;
+pub mod calendar;
 pub mod day;
 pub mod events;
 pub mod floors;
@@ -13,4 +14,5 @@ pub(crate) mod occupancy;
 pub mod people;
 mod recount;
 pub mod removal;
+pub mod rooms;
 pub mod schedule;

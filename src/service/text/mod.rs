@@ -16,8 +16,8 @@ use std::{fmt, ops::RangeInclusive, str::FromStr};
 
 use icu_normalizer::ComposingNormalizer;
 use mesto_booking::text::{
-    Description, DisplayName, Email, Label, MailDomain, Name, Notice, Phone, Reason, Slug,
-    StaffNote, StreetAddress, TextError, TimeZoneName, Title,
+    Description, DisplayName, Email, Label, MailDomain, Name, Notice, Phone, Reason,
+    RoomDescription, Slug, StaffNote, StreetAddress, TextError, TimeZoneName, Title,
 };
 
 pub(crate) use self::{
@@ -100,6 +100,12 @@ impl Typed for Description {
     /// A line break counts as one character, however a browser sends it.
     fn canonical(text: String) -> Option<String> {
         Some(text.replace("\r\n", "\n"))
+    }
+}
+
+impl Typed for RoomDescription {
+    fn canonical(text: String) -> Option<String> {
+        Description::canonical(text)
     }
 }
 

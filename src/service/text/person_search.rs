@@ -37,6 +37,15 @@ impl PersonSearch {
         self.0.is_empty()
     }
 
+    /// Whether the search is at least four digits of a phone number, however either is spaced.
+    #[must_use]
+    pub fn matches_phone(&self, phone: &str) -> bool {
+        let typed = self.0.concat();
+        let digits = String::from_iter(phone.chars().filter(char::is_ascii_digit));
+        // A national number begins with a zero that the international one lacks.
+        typed.len() >= 4 && digits.contains(typed.strip_prefix('0').unwrap_or(&typed))
+    }
+
     /// Whether each word of the search starts a word of one of these texts.
     #[must_use]
     pub fn matches(&self, texts: &[&str]) -> bool {

@@ -123,7 +123,14 @@ impl Client {
         let (since, booking) = (Since, visit.parse().ok()?);
         self.propose(Command::UndoCheckIn { since, booking })
             .await?;
-        self.propose(Command::UndoBooking { since, booking }).await
+        self.propose(Command::UndoBooking { since, booking })
+            .await?;
+        // The operator has not made it, so this is refused.
+        self.propose(Command::UndoCreation {
+            since: Since,
+            booking,
+        })
+        .await
     }
 
     /// Waits for a desk, gives up, waits again across a change of the schedule, and confirms the hold.

@@ -1,5 +1,6 @@
 //! The attendees of a booking, in requests and responses.
 
+use mesto_booking::format::Added;
 use mesto_booking::{
     meetings::attendee::{Attendee, MAX_ATTENDEES, Person},
     text::TimeZoneName,
@@ -78,6 +79,7 @@ pub fn parse_attendees(list: &[AttendeeRequest]) -> Result<Vec<Person>, Failure>
             name: name
                 .as_ref()
                 .and_then(|it| fields.text(&format!("{at}/name"), it)),
+            is_picked: Added(None),
         };
         if !people.iter().any(|it| it.is(&person)) {
             people.push(person);

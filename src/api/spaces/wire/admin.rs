@@ -1,11 +1,12 @@
 //! Request and response bodies of the administrators' space list and desk switch.
 
-use mesto_service::spaces::floors::SpaceCounts;
+use mesto_booking::spaces::room::RoomChange;
+use mesto_service::{Failure, spaces::floors::SpaceCounts};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{SpaceSummary, given};
-use crate::wire::show_instant;
+use crate::wire::{Fields, show_instant};
 
 /// A space in an administrator's list.
 #[derive(Debug, Serialize, ToSchema)]
@@ -49,4 +50,35 @@ pub struct DeskSwitch {
     #[serde(default, deserialize_with = "given")]
     #[schema(value_type = Option<String>)]
     pub assigned_to: Option<Option<String>>,
+    /// A room's description; `null` removes it.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<String>, max_length = 500)]
+    pub description: Option<Option<String>>,
+    /// A room's own rule `approval`; `null` for that of its zone or space.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<bool>)]
+    pub approval: Option<Option<bool>>,
+    /// Likewise the rule `public_requests`.
+    #[serde(default, deserialize_with = "given")]
+    #[schema(value_type = Option<bool>)]
+    pub public_requests: Option<Option<bool>>,
+}
+
+impl DeskSwitch {
+    /// The change of what only a room has.
+    pub fn of_room(&self) -> Result<RoomChange, Failure> {
+        let mut fields = Fields::new();
+        let description = self.description.as_ref().map(|text| {
+            let text = text
+                .as_deref()
+                .filter(|it| !mesto_service::text::clean(it).is_empty());
+            text.and_then(|it| fields.text("/description", it))
+        });
+        fields.finish(Some(RoomChange {
+            description,
+            photo: None,
+            approval: self.approval,
+            public_requests: self.public_requests,
+        }))
+    }
 }

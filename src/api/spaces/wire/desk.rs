@@ -233,6 +233,15 @@ pub struct DeskBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub assigned_to: Option<Option<String>>,
+    /// A room's description, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
+    /// A room's own rule `approval`, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub approval: Option<bool>,
+    /// Likewise the rule `public_requests`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub public_requests: Option<bool>,
     /// Counts its changes.
     pub version: u32,
 }
@@ -263,6 +272,12 @@ impl DeskBody {
             active: desk.active,
             archived: desk.is_archived(),
             assigned_to: None,
+            description: desk
+                .room()
+                .and_then(|it| it.description.clone())
+                .map(String::from),
+            approval: desk.room().and_then(|it| it.approval),
+            public_requests: desk.room().and_then(|it| it.public_requests),
             version: desk.version,
         }
     }

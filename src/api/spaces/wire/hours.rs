@@ -91,7 +91,7 @@ fn show_minute(minute: u16) -> String {
     format!("{:02}:{:02}", minute / 60, minute % 60)
 }
 
-pub(super) fn parse_hours(fields: &mut Fields, at: &str, body: &HoursBody) -> Option<OpeningHours> {
+pub fn parse_hours(fields: &mut Fields, at: &str, body: &HoursBody) -> Option<OpeningHours> {
     let mut days: [Vec<Opening>; 7] = Default::default();
     let mut good = true;
     for (day, openings) in body {
@@ -142,7 +142,8 @@ pub(super) fn parse_hours(fields: &mut Fields, at: &str, body: &HoursBody) -> Op
         .ok()
 }
 
-pub(super) fn show_hours(hours: &OpeningHours) -> HoursBody {
+#[must_use]
+pub fn show_hours(hours: &OpeningHours) -> HoursBody {
     let day = |(number, name): (usize, &&str)| {
         let openings = hours.of_weekday(number).iter();
         let shown = openings

@@ -23,7 +23,7 @@ pub use desk::{DeskBody, DeskDocument, FloorDeskDocument, SizeBody};
 pub use document::{HallDocument, SpaceDocument, ZoneDocument};
 pub use file::{json_of_toml, line_in_toml, show_toml};
 pub use floor::{FloorDocument, FloorZoneDocument};
-pub use hours::{DayHours, HoursBody, Period, parse_minute};
+pub use hours::{DayHours, HoursBody, Period, parse_hours, parse_minute, show_hours};
 pub use people::{PeopleBody, PersonBody, VisibilityBody};
 pub use plan::{LabelBody, PlanBody, WallBody};
 pub use removal::{ArchivedBody, ArchivedPartBody, RemovalRequest, RemovalResult, RemovedBody};

@@ -287,6 +287,9 @@ impl Entry<'_> {
         self.drop_sessions_of(user.id, None);
         self.forget_feed(user.id);
         self.drop_room_feeds(user.id, |_| true);
+        if keys::RUNNING_UNDO.get(self.store, user.id).is_some() {
+            keys::RUNNING_UNDO.delete(self.store, user.id);
+        }
         self.forget_identities_of(user.id);
         self.drop_api_tokens_of(user.id);
         self.withdraw_access_made_by(user.id);

@@ -63,7 +63,7 @@ impl Entry<'_> {
 
     /// Puts `new` in use and deletes `old`. An incomplete image has expired or been replaced during its upload; that is refused as
     /// stale, so that the proposer uploads it again.
-    pub(super) fn replace_image(
+    pub(in crate::apply) fn replace_image(
         &mut self,
         owner: ImageOwner,
         old: Option<ImageId>,

@@ -1,5 +1,6 @@
 //! Finding attendees by account or by address, and erasing them.
 
+use crate::format::Added;
 use crate::{
     accounts::{
         account::{Role, User},
@@ -205,6 +206,7 @@ impl Entry<'_> {
                 let person = Person {
                     email: None,
                     name: None,
+                    is_picked: Added(None),
                 };
                 let erased = Attendee {
                     person,

@@ -66,8 +66,18 @@ impl Entry<'_> {
         let mut next = listed.last().map_or(0, |it| it.number.wrapping_add(1));
         for person in people {
             let old = listed.iter().find(|it| it.person.is(&person));
+            // A picked member who is listed again keeps their address, and it stays hidden.
+            let picked = old
+                .map(|it| &it.person)
+                .filter(|it| it.is_picked.0.is_some());
+            let person = picked.cloned().unwrap_or(person);
             let is_listed = |it: &&Attendee| it.state != Attendance::Removed;
-            if let Some(old) = old.filter(|it| is_listed(it) || it.had_declined.0.is_some()) {
+            // A visitor's name that turns out to be a member's gets an invitation.
+            let has_address = |it: &&Attendee| it.person.email == person.email;
+            if let Some(old) = old
+                .filter(has_address)
+                .filter(|it| is_listed(it) || it.had_declined.0.is_some())
+            {
                 let state = if is_listed(&old) {
                     old.state
                 } else {

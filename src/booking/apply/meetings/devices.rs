@@ -16,6 +16,7 @@ use crate::{
         info::{Guest, NewInfo},
         judge::{ZoneContext, check_coherent},
         origin::Origin,
+        undo,
     },
     command::{Actor, MoveTo, Placement},
     ids::{BookingId, DeskId, DeviceId, UserId},
@@ -23,8 +24,8 @@ use crate::{
     keys,
     ledger::EventKind,
     meetings::device::{
-        Device, DeviceAction, DeviceKind, DeviceSettings, EARLY_ENTRY_MS, MAX_BOOKED_AT_DISPLAY_MS,
-        MAX_DESKS_PER_DEVICE, MAX_DEVICES, PAIRING_TTL_MS, Pairing,
+        Device, DeviceAction, DeviceKind, DeviceSettings, EARLY_ENTRY_MS, MAX_DESKS_PER_DEVICE,
+        MAX_DEVICES, PAIRING_TTL_MS, Pairing, max_booked_at_display_ms,
     },
     query,
     reply::{Invalid, Kind, Outcome, Refusal},
@@ -229,6 +230,14 @@ impl Entry<'_> {
                 }
                 Ok(Outcome::Booking(self.arrive(booking)))
             }
+            DeviceAction::Undo { booking, .. } => {
+                let booking = self.booking_at(device, booking)?;
+                if !undo::is_open_at_display(self.view(), device.id, &booking) {
+                    return Err(Refusal::Forbidden);
+                }
+                keys::DISPLAY_UNDO.put(self.store, booking.desk, &booking.interval.starts());
+                Ok(Outcome::Booking(self.cancel(booking)))
+            }
             DeviceAction::End { booking, ends_at } => {
                 self.booking_at(device, booking)?;
                 self.end_booking(booking, ends_at, None)
@@ -329,7 +338,10 @@ impl Entry<'_> {
             .map_or(0, |it| it.slots)
             .saturating_sub(old.map_or(0, |it| it.slots));
         let from = old.map_or(self.now(), |it| it.interval.ends());
-        if slots > 1 && placement.interval.ends().ms_since(from) > MAX_BOOKED_AT_DISPLAY_MS {
+        if slots > 1
+            && placement.interval.ends().ms_since(from)
+                > max_booked_at_display_ms(self.stamp.format)
+        {
             return Err(Refusal::TooLong);
         }
         Ok(())
@@ -345,6 +357,9 @@ impl Entry<'_> {
 
     fn enter(&mut self, door: &Device, email: &Email) -> Outcome {
         let entry = query::entry(self.store, self.now(), door, email);
+        for id in entry.undoable(self.view()) {
+            keys::OPENED_DOOR.insert(self.store, id);
+        }
         for (booking, attendee) in entry.arrivals() {
             self.mark_arrived(booking, attendee.clone());
         }

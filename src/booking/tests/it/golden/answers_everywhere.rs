@@ -46,6 +46,7 @@ fn the_new_fields_keep_their_bytes() {
         person: Person {
             email: None,
             name: None,
+            is_picked: Default::default(),
         },
         user: None,
         state: Attendance::Removed,

@@ -24,6 +24,7 @@ fn the_new_commands_keep_their_bytes() {
     let attendees = vec![Person {
         email: "a@example.com".parse().ok(),
         name: None,
+        is_picked: Default::default(),
     }];
     let details = SeriesDetails {
         first: placement().local.date,
@@ -112,4 +113,25 @@ fn the_new_commands_keep_their_bytes() {
     ] {
         golden.pin(name, Command::from(command));
     }
+    let booking = mesto_booking::ids::BookingId::from_number(7);
+    golden.pin("undo_creation", Command::UndoCreation { since, booking });
+    let action = mesto_booking::meetings::device::DeviceAction::Undo { since, booking };
+    golden.pin(
+        "undo_at_display",
+        Command::from(MeetingCommand::AtDevice { token, action }),
+    );
+    let change = mesto_booking::spaces::room::RoomChange {
+        description: Some("Bright".parse().ok()),
+        photo: Some(Some(mesto_booking::branding::image::ImageId([7; 8]))),
+        approval: Some(Some(true)),
+        public_requests: Some(None),
+    };
+    golden.pin(
+        "change_room",
+        Command::ChangeRoom {
+            since,
+            desk,
+            change,
+        },
+    );
 }

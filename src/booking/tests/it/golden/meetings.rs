@@ -62,6 +62,7 @@ fn meetings_keep_their_bytes() {
     let person = Person {
         email: Some(email.clone()),
         name: "P".parse().ok(),
+        is_picked: Default::default(),
     };
     let values = [
         AnswerValue::Text(title.clone()),

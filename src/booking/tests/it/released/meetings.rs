@@ -117,6 +117,7 @@ fn attendees(world: &mut World, booking: BookingId, (anna, boris): (UserId, User
         let person = |name| Person {
             email: format!("{name}@example.com").parse().ok(),
             name: None,
+            is_picked: Default::default(),
         };
         let change = DetailsChange {
             attendees: Some(names.iter().map(person).collect()),
@@ -271,6 +272,7 @@ fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, User
         attendees: vec![Person {
             email: "boris@example.com".parse().ok(),
             name: None,
+            is_picked: Default::default(),
         }],
     };
     let (rule, answers, details) = (daily(&occurrences), Added(None), Added(Some(details)));
@@ -329,6 +331,25 @@ fn recurring_event(world: &mut World, room: DeskId, (anna, boris): (UserId, User
         token: Some(token(9)),
     };
     world.must(Actor::Member(boris), feed.into());
+    let change = mesto_booking::spaces::room::RoomChange {
+        description: Some("Bright".parse().ok()),
+        ..Default::default()
+    };
+    world.must(
+        Actor::Operator,
+        Command::ChangeRoom {
+            since,
+            desk: room,
+            change,
+        },
+    );
+    world.must(
+        Actor::Member(anna),
+        Command::UndoCreation {
+            since,
+            booking: bookings[0].id,
+        },
+    );
 }
 
 fn requester_checks_in(world: &mut World) {

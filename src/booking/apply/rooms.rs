@@ -1,0 +1,47 @@
+//! Changing a room's description, photo and own rules.
+
+use super::Entry;
+use crate::{
+    branding::image::ImageOwner,
+    format::{Added, Since},
+    ids::DeskId,
+    keys,
+    ledger::EventKind,
+    reply::{Kind, Outcome, Refusal},
+    spaces::{
+        layout::DeskKind,
+        room::{Room, RoomChange},
+    },
+};
+
+impl Entry<'_> {
+    /// The hall's version stays: saving a floor plan keeps all of this, so an open editor need not reload.
+    pub(super) fn change_room(
+        &mut self,
+        id: DeskId,
+        change: RoomChange,
+    ) -> Result<Outcome, Refusal> {
+        self.require_admin()?;
+        let desk = keys::DESK
+            .get(self.store, id)
+            .filter(|it| it.kind() == DeskKind::Room);
+        let mut desk = desk.ok_or(Refusal::NotFound(Kind::Desk))?;
+        if desk.is_archived() {
+            return Err(Refusal::Archived(Kind::Desk));
+        }
+        let old = desk.room().cloned().unwrap_or_default();
+        let new = old.changed(change);
+        if new != old {
+            self.replace_image(ImageOwner::Room(Since, id), old.photo, new.photo)?;
+            desk.room = Added((new != Room::default()).then(|| Box::new(new)));
+            desk.version += 1;
+            keys::DESK.save(self.store, &desk);
+            self.record(desk.space, EventKind::DeskChanged { desk: id });
+            let space = keys::SPACE
+                .get(self.store, desk.space)
+                .expect("a desk's space exists");
+            self.prepare_for_requests(keys::zone_rules::limits_of_desk(self.store, &space, &desk));
+        }
+        Ok(Outcome::Desks(vec![id]))
+    }
+}

@@ -1,0 +1,122 @@
+//! One room: reading it with its rules and its photo, and changing them.
+
+use bytes::Bytes;
+use mesto_booking::{
+    Command,
+    branding::image::ImageOwner,
+    format::{self, Since},
+    ids::DeskId,
+    query,
+    spaces::{
+        layout::{Desk, DeskKind, Hall, Rules, Space},
+        room::RoomChange,
+    },
+};
+
+use crate::{
+    Admin, Consistency, Failure, Indexed, ReadView, Service, Viewer, Write, branding::images::Image,
+};
+
+#[derive(Debug, Clone)]
+pub struct ShownRoom {
+    pub desk: Desk,
+    pub hall: Hall,
+    /// With the hours and rules that the room has.
+    pub space: Space,
+    /// The rules that it would have without its own.
+    pub inherited: Rules,
+    /// Whether the public can ask for it now. A team's room cannot be asked for, whatever its rule says.
+    pub is_open_to_requests: bool,
+}
+
+impl Service {
+    #[crate::boxed]
+    pub async fn room(
+        &self,
+        viewer: Viewer,
+        consistency: Consistency,
+        id: DeskId,
+    ) -> Result<Indexed<ShownRoom>, Failure> {
+        let read = self.read(viewer, consistency, |view| {
+            let desk = room_in_use(view, id)?;
+            let mut plain = desk.clone();
+            plain.room.0 = None;
+            Some(ShownRoom {
+                hall: query::hall(view.store, desk.hall)?,
+                space: Space::clone(&*query::space_at_desk(view.store, &desk)?),
+                inherited: query::space_at_desk(view.store, &plain)?.details.rules,
+                is_open_to_requests: query::is_open_to_requests(view.store, &desk),
+                desk,
+            })
+        });
+        read.await?.found_or(Failure::NotFound("desk"))
+    }
+
+    /// For those who can see the room, and for everybody if the public can ask for it.
+    #[crate::boxed]
+    pub async fn room_photo(
+        &self,
+        viewer: Viewer,
+        consistency: Consistency,
+        id: DeskId,
+    ) -> Result<Indexed<Image>, Failure> {
+        let is_public = |view: &ReadView<'_>| {
+            room_in_use(view, id).is_some_and(|it| query::is_open_to_requests(view.store, &it))
+        };
+        let is_public = self
+            .read(Viewer::System, consistency, is_public)
+            .await?
+            .value;
+        let read = self.read(
+            if is_public { Viewer::System } else { viewer },
+            Consistency::LOCAL,
+            |view| self.image_in(view, room_in_use(view, id)?.room()?.photo?),
+        );
+        read.await?.found_or(Failure::NotFound("image"))
+    }
+
+    /// Whether the cluster's format has the descriptions, photos and own rules of rooms.
+    #[must_use]
+    pub fn has_room_details(&self) -> bool {
+        format::lets_makers_undo(self.replica.format())
+    }
+
+    /// Changes a room. `photo` is an uploaded file, which replaces its photo.
+    ///
+    /// # Errors
+    /// Fails if there is no such room, and at the field `/image` if the file is no image that can be used.
+    #[crate::boxed]
+    pub async fn change_room(
+        &self,
+        admin: &Admin,
+        write: &Write,
+        desk: DeskId,
+        mut change: RoomChange,
+        photo: Option<Bytes>,
+    ) -> Result<Indexed<Desk>, Failure> {
+        let mut image = None;
+        if let Some(file) = photo {
+            let converted = self
+                .convert_image(ImageOwner::Room(Since, desk), file)
+                .await?;
+            change.photo = Some(Some(converted.info.id));
+            image = Some(converted);
+        }
+        let command = Command::ChangeRoom {
+            since: Since,
+            desk,
+            change,
+        };
+        let proposed = self
+            .propose_with_image(admin, write, image.as_ref(), command)
+            .await?;
+        self.after(&proposed, |view| query::desk(view.store, desk))
+            .await
+    }
+}
+
+fn room_in_use(view: &ReadView<'_>, id: DeskId) -> Option<Desk> {
+    let desk = query::desk(view.store, id)
+        .filter(|it| it.kind() == DeskKind::Room && !it.is_archived())?;
+    (!query::space(view.store, desk.space)?.is_archived()).then_some(desk)
+}
