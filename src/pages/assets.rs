@@ -78,6 +78,7 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
         SCRIPT,
         include_bytes!("assets/furniture.js"),
     ),
+    ("parts.js", SCRIPT, include_bytes!("assets/parts.js")),
     ("send.js", SCRIPT, include_bytes!("assets/send.js")),
     ("picker.js", SCRIPT, include_bytes!("assets/picker.js")),
     ("staff.js", SCRIPT, include_bytes!("assets/staff.js")),
@@ -86,7 +87,19 @@ const SOURCES: &[(&str, &str, &[u8])] = &[
     ("live.js", SCRIPT, include_bytes!("assets/live.js")),
     ("filter.js", SCRIPT, include_bytes!("assets/filter.js")),
     ("plan.js", SCRIPT, include_bytes!("assets/plan.js")),
-    ("timeline.js", SCRIPT, include_bytes!("assets/timeline.js")),
+    (
+        "event-calendar.css",
+        STYLE,
+        include_bytes!("assets/event-calendar/event-calendar.min.css"),
+    ),
+    (
+        "event-calendar.js",
+        SCRIPT,
+        include_bytes!("assets/event-calendar/event-calendar.min.js"),
+    ),
+    ("calendar.css", STYLE, include_bytes!("assets/calendar.css")),
+    ("calendar.js", SCRIPT, include_bytes!("assets/calendar.js")),
+    ("display.css", STYLE, include_bytes!("assets/display.css")),
     ("today.js", SCRIPT, include_bytes!("assets/today.js")),
     (
         "new-space.js",
@@ -144,7 +157,7 @@ impl Assets {
         {
             text = text.replace("/* dark.css */", &String::from_utf8_lossy(&dark.bytes));
         }
-        if kind == STYLE {
+        if kind == STYLE && !name.starts_with("event-calendar") {
             text = minify(&text);
         }
         for (other, asset) in &self.by_name {
@@ -285,7 +298,15 @@ mod tests {
                 !text.contains("\"./"),
                 "{name} names what is not built before it"
             );
-            let elsewhere = text.replace("http://www.w3.org/", "");
+            // The calendar's library names its home page, and the explanations of its errors.
+            let names = [
+                "http://www.w3.org/",
+                "https://github.com/vkurko/calendar",
+                "https://svelte.dev/e/",
+            ];
+            let elsewhere = names
+                .iter()
+                .fold(text.to_owned(), |text, it| text.replace(it, ""));
             assert!(
                 !elsewhere.contains("http://") && !elsewhere.contains("https://"),
                 "{name} ({kind}) names another host"

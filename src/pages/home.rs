@@ -18,7 +18,10 @@ use mesto_service::{
     Failure,
     bookings::{history::Listing, my_bookings::BookingWithPlace},
     collation::sorted_by_name,
-    spaces::day::{Cell, Day, WhichDay},
+    spaces::{
+        calendar::{Period, Subject},
+        day::{Cell, Day, WhichDay},
+    },
 };
 
 use crate::{
@@ -82,7 +85,15 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
     let days = sorted_by_name(days, |day| day.space.details.name.as_str());
     let locale = &ctx.locale;
     let main = match ctx.member() {
-        Ok(member) => member_main(&ctx, member, &days).await?,
+        Ok(member) => {
+            member_main(
+                &ctx,
+                member,
+                &days,
+                links::parameter(query.as_deref().unwrap_or_default(), "kind"),
+            )
+            .await?
+        }
         Err(_) => anonymous_main(&ctx, &days, erased),
     };
     let page = Page::new(locale.t("start-title"), NavItem::Home, main);
@@ -93,7 +104,7 @@ pub(super) async fn show(ctx: PageContext, RawQuery(query): RawQuery) -> PageRes
 }
 
 fn anonymous_main(ctx: &PageContext, days: &[Day], erased: bool) -> Markup {
-    let locale = &ctx.locale;
+    let (locale, is_by_invitation) = (&ctx.locale, ctx.service().is_by_invitation());
     html! {
         @if erased { div.banner.done role="status" { strong { (locale.t("done-erased")) } } }
         div.hero {
@@ -101,8 +112,11 @@ fn anonymous_main(ctx: &PageContext, days: &[Day], erased: bool) -> Markup {
                 h1 { (locale.t("hero")) }
                 p.lead { (locale.t("hero-why")) }
                 div.actions {
-                    a.button.main href="/register" { (locale.t("register")) }
-                    a.button href="/sign-in" { (locale.t("sign-in")) }
+                    @if !is_by_invitation { a.button.main href="/register" { (locale.t("register")) } }
+                    a.button.main[is_by_invitation] href="/sign-in" { (locale.t("sign-in")) }
+                }
+                @for space in ctx.service().spaces_with_public_rooms() {
+                    p { a href={ "/spaces/" (space.details.slug) "/request" } { (locale.t_with("request-title", &[("space", space.details.name.to_string().into())])) } }
                 }
                 p { a href="/find" { (locale.t("just-look")) } }
             }
@@ -150,7 +164,12 @@ fn when(ctx: &PageContext, day: &Day, time: TimeRange) -> String {
     )
 }
 
-async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result<Markup, Failure> {
+async fn member_main(
+    ctx: &PageContext,
+    member: &Member,
+    days: &[Day],
+    kind: Option<String>,
+) -> Result<Markup, Failure> {
     let locale = &ctx.locale;
     let caller = &member.caller;
     let service = ctx.service();
@@ -174,9 +193,47 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
     let own_desk = crate::memberships::own_desk(ctx).await?;
     let invitations = attendees::invitations(ctx).await?;
     let groups = bookings::group_page::for_others(ctx, caller).await?;
+    let has = |kind: &DeskKind| {
+        days.iter()
+            .flat_map(|day| &day.desks)
+            .any(|(desk, _)| desk.kind() == *kind)
+    };
+    let kinds = Vec::from_iter([DeskKind::Desk, DeskKind::Room].into_iter().filter(has));
+    let kind = kinds
+        .iter()
+        .find(|it| Some(it.name()) == kind.as_deref())
+        .or(kinds.first())
+        .copied()
+        .unwrap_or_default();
+    let mut week = html! {};
+    if let Some(day) = days.first().filter(|day| !day.halls.is_empty()) {
+        let (slug, local) = (
+            day.space.details.slug.as_str(),
+            mesto_service::Consistency::LOCAL,
+        );
+        let coming = service
+            .calendar(
+                Some(caller),
+                local,
+                slug,
+                (Period::Coming, None),
+                &Subject::Viewer,
+            )
+            .await?
+            .value;
+        let free = |date| {
+            DayParams {
+                date: Some(date),
+                kind: Some(kind).filter(|it| *it == DeskKind::Room),
+                ..DayParams::default()
+            }
+            .link(&format!("/spaces/{slug}"))
+        };
+        week = crate::calendar::coming_days(ctx, &coming, free);
+    }
     Ok(html! {
-        h1 { (locale.t_with("hello", &[("name", member.name.clone().into())])) }
-        (membership)
+        h1.hello { (locale.t_with("hello", &[("name", member.name.clone().into())])) }
+        div.home-top { (week) (membership) }
         @if caller.is_stranger { (crate::accounts::email_links::verification_notice(ctx)) }
         @if days.is_empty() { @if !caller.is_stranger { (empty::no_spaces(ctx)) } }
         @else if let Some(day) = days.first().filter(|_| days.iter().all(|day| day.halls.is_empty())) {
@@ -192,7 +249,10 @@ async fn member_main(ctx: &PageContext, member: &Member, days: &[Day]) -> Result
                 (groups)
                 (invitations)
             }
-            div.offers-of { @for day in days { (offer(ctx, day, &recent, &booked)) } }
+            div.offers-of {
+                (crate::spaces::kind_switch(locale, &kinds, kind, |kind| format!("/?kind={}", kind.name())))
+                @for day in days { @if kind == DeskKind::Room { (rooms::offer(ctx, day)) } @else { (offer(ctx, day, &recent, &booked)) } }
+            }
             (right_now(ctx, days))
         } }
     })
@@ -232,7 +292,7 @@ fn offer(ctx: &PageContext, day: &Day, recent: &[BookingWithPlace], booked: &[In
         .filter(|placed| placed.shown.details.booking.interval.starts() <= day.now);
     let last = last.max_by_key(|placed| placed.shown.details.booking.interval);
     let shortcuts = shortcuts::show(ctx, day, last.or(here.clone().next()), booked);
-    let meetings = html! { (rooms::form(ctx, day)) p { (visitors::link(ctx, &day.space)) } };
+    let meetings = html! { p { (visitors::link(ctx, &day.space)) } };
     let Some(chosen) = view.chosen else {
         let why = if day.slots.is_empty() {
             "shut-why"

@@ -13,7 +13,8 @@ use mesto_api::{App, problem::Problem};
 use mesto_service::mail::{EMAIL_VERIFICATION_PATH, PASSWORD_RESET_PATH};
 
 use crate::{
-    SecureCookies, accounts, admin, assets, bookings, branding, home, meetings, memberships,
+    SecureCookies, accounts, admin, assets, bookings, branding, calendar, home, meetings,
+    memberships, rooms,
     shared::{self, route_table::RouteTable},
     spaces,
 };
@@ -42,22 +43,27 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .get("/find", spaces::choose_space)
         .get("/spaces/{space}", spaces::show)
         .get("/spaces/{space}/day.json", spaces::day)
+        .get("/calendar", calendar::choose_space)
+        .get("/spaces/{space}/calendar", calendar::show)
+        .get("/spaces/{space}/calendar/day.json", calendar::live)
+        .get("/desks/{desk}", rooms::show)
+        .get("/desks/{desk}/photo", rooms::photo)
         .get("/spaces/{space}/halls/{hall}/image", branding::hall_image)
         .get("/spaces/{space}/events", spaces::events::follow)
         .get("/spaces/{space}/people", spaces::people::show)
         .get("/people.json", shared::picker::suggestions)
         .get("/spaces/{space}/near", spaces::people::near)
-        .get("/spaces/{space}/book", bookings::confirm)
+        .get("/spaces/{space}/book", bookings::sheet::book)
         .post("/spaces/{space}/any-desk", spaces::any_desk::book)
-        .get("/spaces/{space}/guest", bookings::guests::form)
-        .post("/spaces/{space}/guest", bookings::guests::create)
+        .get("/spaces/{space}/guest", bookings::sheet::for_guest)
+        .post("/spaces/{space}/guest", bookings::sheet::create_for_guest)
         // Group bookings, series and waitlists.
         .get("/spaces/{space}/together", bookings::groups::show)
         .post("/groups", bookings::groups::create)
         .get("/groups/{id}", bookings::group_page::group)
         .post("/groups/{id}/cancel", bookings::group_page::cancel)
-        .get("/spaces/{space}/again", bookings::series::form)
-        .post("/series", bookings::series::create)
+        .get("/spaces/{space}/again", bookings::sheet::repeat)
+        .post("/series", bookings::sheet::create_series)
         .get("/series/{id}", bookings::series_page::show)
         .post("/series/{id}/change", bookings::series_change::change)
         .post("/series/{id}/cancel", bookings::series_page::cancel)
@@ -68,16 +74,18 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
         .post("/waitlist/{id}/confirm", bookings::waitlist::confirm)
         // My bookings.
         .get("/bookings", bookings::list)
-        .post("/bookings", bookings::create)
+        .post("/bookings", bookings::sheet::create)
         .get("/bookings/{id}", bookings::show)
         .post("/bookings/{id}/cancel", bookings::cancel)
         .post("/bookings/{id}/end", bookings::running::end)
         .get("/bookings/{id}/move", bookings::find_new_place)
-        .post("/bookings/{id}/move", bookings::change)
+        .post("/bookings/{id}/move", bookings::sheet::change)
+        .get("/bookings/{id}/edit", bookings::sheet::edit)
+        .post("/bookings/{id}/undo-new", bookings::undo::submit)
         .post("/bookings/{id}/undo", bookings::undo)
-        .post("/bookings/{id}/title", bookings::title::change)
+        .post("/bookings/{id}/title", bookings::sheet::change)
         // Meetings, visitors, requests from the public, and displays.
-        .post("/bookings/{id}/details", meetings::details::change)
+        .post("/bookings/{id}/details", bookings::sheet::change)
         .get(
             "/bookings/{id}/calendar.ics",
             meetings::details::calendar_file,
@@ -121,11 +129,8 @@ pub(crate) fn routes(app: &Arc<App>, secure_cookies: SecureCookies) -> Router<Ar
             "/team/members/{user}/remove",
             memberships::team::remove_member,
         )
-        .get("/spaces/{space}/for-team", memberships::team_booking::form)
-        .post(
-            "/spaces/{space}/for-team",
-            memberships::team_booking::create,
-        )
+        .get("/spaces/{space}/for-team", bookings::sheet::for_team)
+        .post("/spaces/{space}/for-team", bookings::sheet::create_for_team)
         .post("/desks/{desk}/release", memberships::desks::release)
         .post("/desks/{desk}/take-back", memberships::desks::take_back)
         // The profile.

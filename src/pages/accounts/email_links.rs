@@ -269,9 +269,8 @@ fn result_page(
             let main = html! {
                 @if done.ends_with("-sent") && !ctx.service().has_mail_server() {
                     (crate::admin::mail::not_set_up(ctx))
-                    p.alert { (ctx.locale.t("email-not-sent")) }
-                }
-                (success_message(ctx, done))
+                    section.narrow { h1 { (ctx.locale.t("problem-mail-off")) } p.alert { (ctx.locale.t("email-not-sent")) } }
+                } @else { (success_message(ctx, done)) }
             };
             return Ok(shown(ctx, main, None));
         }

@@ -36,11 +36,6 @@ pub(crate) struct StaffContext {
 }
 
 impl StaffContext {
-    /// Whether a space is one that they manage.
-    pub(super) fn manages(&self, space: &Space) -> bool {
-        self.caller.manages(space.id)
-    }
-
     /// The spaces that they manage.
     pub(super) async fn spaces(&self) -> Result<Vec<Space>, Failure> {
         let Role::FrontDesk(space) = self.caller.role else {

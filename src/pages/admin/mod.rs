@@ -7,7 +7,7 @@
 pub(crate) mod affected;
 mod audit;
 mod blocks;
-mod book_for;
+pub(crate) mod book_for;
 mod bookings;
 mod branding;
 mod bulk_cancel;
@@ -28,6 +28,7 @@ mod outbox;
 mod overview;
 mod people;
 mod removal;
+pub(crate) mod room;
 pub(crate) mod routes;
 mod settings;
 pub(crate) mod setup;

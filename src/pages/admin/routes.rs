@@ -43,6 +43,7 @@ pub(crate) fn routes() -> Router<Arc<App>> {
             today::visitors::check_in_attendee,
         )
         .post("/admin/visitors/{id}/arrival", today::visitors::check_in)
+        .post("/admin/desks/{desk}", super::room::save)
         .get("/admin/devices", meetings::devices::list)
         .post("/admin/devices", meetings::devices::create)
         .post("/admin/devices/{id}/pairing", meetings::devices::pair)

@@ -255,6 +255,8 @@ fn halls(ctx: &PageContext, whole: &WholeSpace) -> Markup {
             a.card.link.add href={ "/admin/spaces/" (slug) "/new-hall" } { h3 { "+ " (locale.t("hall-new")) } p.fine { (locale.t("hall-new-why")) } }
             a.card.link.add href={ "/admin/setup/halls?space=" (slug) } { h3 { "+ " (locale.t("hall-from-count")) } p.fine { (locale.t("hall-from-count-why")) } }
         }
+        @let rooms = Vec::from_iter(whole.halls.iter().flat_map(|(_, desks)| desks).filter(|it| it.kind() == mesto_booking::spaces::layout::DeskKind::Room && !it.is_archived()));
+        @if !rooms.is_empty() { p.links { (locale.t("membership-rooms")) ":" @for room in rooms { a.user-text href=(crate::rooms::path(room.id)) { (room.label) } } } }
         (imports::file_links(ctx, Subject::Desks, &[("space", slug.to_string())]))
     }
 }
@@ -318,17 +320,19 @@ fn show_hours(day: Option<&DayHours>) -> String {
     shown.join(", ")
 }
 
+fn hours_of(form: &Form) -> HoursBody {
+    let day = |day: &&str| {
+        let text = form.text(&format!("opening_hours/{day}"));
+        let hours = (!text.trim().is_empty()).then(|| DayHours::typed(&text));
+        ((*day).to_owned(), hours.unwrap_or_default())
+    };
+    DAYS.iter().map(day).collect::<BTreeMap<_, _>>()
+}
+
 /// The change that a form asks for: all of it, since the form shows all of it.
 fn change_of(form: &Form) -> Result<SpaceChange, Failure> {
     let mut wrong: Vec<FieldError> = Vec::new();
-    let hours: HoursBody = DAYS
-        .iter()
-        .map(|day| {
-            let text = form.text(&format!("opening_hours/{day}"));
-            let hours = (!text.trim().is_empty()).then(|| DayHours::typed(&text));
-            ((*day).to_owned(), hours.unwrap_or_default())
-        })
-        .collect::<BTreeMap<_, _>>();
+    let hours = hours_of(form);
     let rules = rules::of_space(form, &mut wrong);
     let slot_minutes = number(
         form,

@@ -1,5 +1,6 @@
 // What every page has: forms that are sent again when an answer is lost, a word when the network goes and comes back, and
 // the page for the time between.
+import { followStart } from "./parts.js";
 import { say, takeOver, words } from "./send.js";
 
 takeOver();
@@ -10,14 +11,17 @@ document.addEventListener("focusin", ({ target }) => {
 });
 
 // A form whose choices depend on one of its fields asks for itself again when that is chosen with the pointer. From the keyboard,
-// other values pass on the way, so its Apply button does that.
+// other values pass on the way, so its Apply button does that, unless only parts of the form are replaced.
 let typing = false;
 document.addEventListener("keydown", () => (typing = true));
 document.addEventListener("pointerdown", () => (typing = false));
 document.addEventListener("change", ({ target }) => {
-  const apply = target.closest(".date-bar, [data-applies]")?.querySelector("[name=apply]");
-  if (apply && !typing) target.form.requestSubmit(apply);
+  if (target.matches("select[name=starts_at]")) followStart(target);
+  const apply = target.closest(".date-bar, [data-applies]") && target.form?.querySelector("[name=apply][value=yes]");
+  if (apply && (!typing || target.form.querySelector("[data-part]")) && target.validity.valid) target.form.requestSubmit(apply);
 });
+
+for (const undo of document.querySelectorAll("[data-expires-in-ms]")) setTimeout(() => undo.remove(), undo.dataset.expiresInMs);
 
 // A row of tabs that is wider than a phone shows the one where one is.
 for (const tab of document.querySelectorAll(".tabs [aria-current]")) {

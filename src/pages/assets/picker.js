@@ -1,6 +1,6 @@
 // Suggests people under a field with `data-picker`, as a combobox. The field works as a plain one until this has loaded.
 
-/** @typedef {{ id: string, name: string, email: string | null, value: string }} Person */
+/** @typedef {{ id: string, name: string, email: string | null, value: string, line: string }} Person */
 
 const PAUSE_MS = 120;
 let pickers = 0;
@@ -30,6 +30,8 @@ export function enhance(input) {
   let people = [];
   let active = -1;
   let timer = 0;
+  /** The list that this picker adds people to, if it is not for one person. */
+  const lines = input.form?.querySelector(/** @type {"textarea"} */ (`textarea[name="${input.closest("[data-adds-to]")?.getAttribute("data-adds-to")}"]`));
 
   /** @param {number} number */
   function activate(number) {
@@ -50,9 +52,25 @@ export function enhance(input) {
   function choose(person) {
     const path = input.form?.dataset.open;
     if (path) return location.assign(path + person.id);
+    if (lines) return add(person.line);
     input.value = person.value;
     open(false);
+    input.dispatchEvent(new Event("change", { bubbles: true }));
   }
+
+  /** @param {string} text */
+  function add(text) {
+    if (lines) lines.value = [lines.value.trim(), text.trim()].filter(Boolean).join("\n");
+    input.value = "";
+    open(false);
+  }
+
+  input.addEventListener("paste", (event) => {
+    const text = event.clipboardData?.getData("text") ?? "";
+    if (!lines || !/[@\n;]/.test(text)) return;
+    event.preventDefault();
+    add(input.value + text);
+  });
 
   async function suggest() {
     const typed = input.value;
@@ -73,6 +91,10 @@ export function enhance(input) {
     timer = setTimeout(suggest, PAUSE_MS);
   });
   input.addEventListener("keydown", (event) => {
+    if (lines && event.key === "Enter" && (list.hidden || active < 0) && input.value.trim()) {
+      event.preventDefault();
+      return add(!list.hidden && people.length === 1 && !input.value.includes("@") ? people[0].line : input.value);
+    }
     if (list.hidden) return;
     const step = { ArrowDown: 1, ArrowUp: people.length - 1 }[event.key];
     if (step !== undefined && people.length) activate(active < 0 && event.key === "ArrowUp" ? step : (active + step) % people.length);

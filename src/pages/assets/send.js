@@ -1,5 +1,6 @@
 // Sends forms so that a lost answer loses nothing: the form goes again, under the key that it was rendered with, until
 // there is an answer. Whoever sends it learns what is going on.
+import { replaceParts } from "./parts.js";
 
 export const words = JSON.parse(document.body.dataset.words);
 
@@ -24,7 +25,7 @@ export function say(text, seconds = 6) {
 const wait = (ms) => new Promise((done) => setTimeout(done, ms));
 
 /** The answer to a form, however long it takes within reason; and whether it had to be asked for again. */
-async function answer(form, body) {
+export async function answer(form, body) {
   let again = false;
   for (const pause of [...pauses, 0]) {
     const hint = setTimeout(() => say(words.sending, 0), 400);
@@ -89,6 +90,7 @@ async function show(response, typed) {
   // A refused form stays on the screen, unless the response keeps its input.
   const refused = page.querySelector('[data-code="form_refused"] .lead');
   if (refused && !page.querySelector("#kept-input")) return say(refused.textContent, 0);
+  if (typed.has("apply") && response.ok && replaceParts(page)) return;
   // Without this script the link would lead to an empty form, so it is hidden until now.
   const back = page.querySelector("a[data-back]");
   back?.removeAttribute("hidden");

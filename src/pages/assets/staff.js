@@ -6,27 +6,45 @@ const PAUSE_MS = 150;
 /** The scrolled elements of the page, each with its id. */
 const scrollers = () => [...document.querySelectorAll("[data-keep-scroll]")];
 
-/** The fields whose text outlasts the sending of another form. */
-const keptFields = () => /** @type {HTMLInputElement[]} */ ([...document.querySelectorAll("[data-keep-place] input:not([type=hidden])")]);
+/** The fields whose edits outlast the sending of another form, each with a key that the next page has too. */
+function keptFields() {
+  const selector = "main form[method=post] :is(textarea, select, input:not([type=hidden], [type=password], [type=file], [type=checkbox], [type=radio], [readonly], [name*=secret], [name*=code]))";
+  const fields = /** @type {(HTMLInputElement | HTMLSelectElement)[]} */ ([...document.querySelectorAll(selector)]);
+  const keys = fields.map(({ form, name }) => `${form?.getAttribute("action")} ${name}`);
+  return fields.map((field, number) => ({ field, key: keys[number] })).filter(({ key }) => keys.indexOf(key) === keys.lastIndexOf(key));
+}
+
+/** @param {HTMLInputElement | HTMLSelectElement} field */
+const isEdited = (field) => field.value !== (field instanceof HTMLSelectElement ? ([...field.options].find((it) => it.defaultSelected) ?? field.options[0])?.value : field.defaultValue);
+
+/** The edits outlast a question that replaces the page for a moment. @type {Map<string, string>} */
+const edits = new Map();
 
 document.addEventListener("submit", ({ target }) => {
   if (!(target instanceof HTMLFormElement) || target.method !== "post") return;
   const inner = scrollers().map(({ id, scrollLeft, scrollTop }) => [id, scrollLeft, scrollTop]);
-  const typed = keptFields().filter(({ form }) => form !== target).map(({ name, value }) => [name, value]);
-  sessionStorage.setItem(PLACE, JSON.stringify({ path: location.pathname, top: scrollY, inner, typed }));
+  for (const { field, key } of keptFields()) {
+    if (field.form !== target && isEdited(field)) edits.set(key, field.value);
+    else edits.delete(key);
+  }
+  sessionStorage.setItem(PLACE, JSON.stringify({ path: location.pathname, top: scrollY, inner, typed: [...edits] }));
 });
 
 function restorePlace() {
   /** @type {{ path: string, top: number, inner: [string, number, number][], typed: [string, string][] } | null} */
   const place = JSON.parse(sessionStorage.getItem(PLACE) ?? "null");
   sessionStorage.removeItem(PLACE);
+  const typed = new Map(place?.path === location.pathname ? place.typed : []);
+  for (const { field, key } of keptFields()) {
+    const value = typed.get(key);
+    if (value !== undefined && !(field instanceof HTMLSelectElement && [...field.options].every((it) => it.value !== value))) field.value = value;
+  }
   const message = document.querySelector(".toast");
   if (!message) return;
   // A message that is there when the page loads is not read out, and Undo should be the next stop of the keyboard.
   message.setAttribute("tabindex", "-1");
   /** @type {HTMLElement} */ (message).focus({ preventScroll: true });
   if (place?.path !== location.pathname) return;
-  for (const field of keptFields()) field.value ||= new Map(place.typed).get(field.name) ?? "";
   scrollTo(0, place.top);
   for (const [id, left, top] of place.inner) document.getElementById(id)?.scrollTo(left, top);
 }
@@ -60,6 +78,16 @@ function select(box) {
   const label = /** @type {HTMLElement | null} */ (box.form?.querySelector("[data-selected]"));
   if (label) label.textContent = `${label.dataset.selected}: ${count}`;
 }
+
+// Rooms are booked by the hour, so their allowance is in hours until somebody chooses otherwise.
+document.addEventListener("change", ({ target }) => {
+  if (!(target instanceof HTMLSelectElement)) return;
+  const unit = target.form?.elements.namedItem(target.name.replace(/kinds$/, "unit"));
+  if (target.name.endsWith("unit")) target.dataset.isChosen = "yes";
+  else if (target.name.endsWith("kinds") && unit instanceof HTMLSelectElement && "isNew" in (unit.closest("div")?.dataset ?? {}) && !unit.dataset.isChosen) {
+    unit.value = target.value === "room" ? "hours" : "days";
+  }
+});
 
 let pause = 0;
 document.addEventListener("input", ({ target }) => {

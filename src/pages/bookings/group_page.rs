@@ -75,7 +75,8 @@ pub(crate) async fn group(
     let main = html! {
         @if let Some(note) = note {
             div.banner.done role="status" { (icon("check")) strong { (locale.t(&format!("done-group-{note}"))) }
-                @if note == "cancelled" { (super::promoted_after(&ctx, &caller, &placed)) } }
+                @if note == "cancelled" { (super::promoted_after(&ctx, &caller, &placed)) }
+                @if let Some(first) = placed.first().filter(|_| note == "booked") { (super::undo::button(&ctx, &first.shown.details.booking)) } }
         }
         @if let Some(first) = placed.first() {
             @let details = &first.shown.details;

@@ -317,6 +317,7 @@ pub(crate) fn row(ctx: &PageContext, placed: &BookingWithPlace, now: Instant) ->
             @if open {
                 div.booking-do { (actions(ctx, placed)) }
             }
+            @if booking.series.is_none() && booking.group.is_none() && (started || open && super::terms::is_past_deadline(ctx, placed)) { (super::undo::button(ctx, booking)) }
             (running::check_in(ctx, placed, now))
             (running::actions(ctx, placed, now))
         }

@@ -1,18 +1,18 @@
 //! The page of one booking, with cancel, undo and move.
 
-mod book;
 pub(crate) mod check_in;
-pub(crate) mod day_form;
+mod conflict;
 pub(crate) mod group_page;
 pub(crate) mod groups;
-pub(crate) mod guests;
 mod list;
+mod picture;
 pub(crate) mod running;
-pub(crate) mod series;
 pub(crate) mod series_change;
 pub(crate) mod series_page;
+pub(crate) mod sheet;
 pub(crate) mod terms;
 pub(crate) mod title;
+pub(crate) mod undo;
 pub(crate) mod waitlist;
 mod week;
 
@@ -23,10 +23,10 @@ use crate::meetings::{
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 
-pub(super) use self::book::done;
 pub(super) use self::{
-    book::{change, confirm, conflict_page, create, picture},
+    conflict::conflict_page,
     list::{list, row, tabs, upcoming},
+    picture::picture,
 };
 use crate::{
     PageError, PageResult,
@@ -54,6 +54,12 @@ use mesto_service::{
     bookings::my_bookings::BookingWithPlace,
     spaces::day::{Day, WhichDay},
 };
+
+/// Redirects to a booking's page, which says what has been done.
+pub(crate) fn done(id: BookingId, what: &str, waited: bool) -> axum::response::Response {
+    let waited = if waited { "&waited=1" } else { "" };
+    redirect(&format!("/bookings/{id}?done={what}{waited}"), Vec::new())
+}
 
 /// One booking.
 pub(super) async fn show(
@@ -190,6 +196,7 @@ fn booking_main(
                     @if waited { p { (locale.t("done-waited")) } }
                     (around.promoted)
                 }
+                @if booking.series.is_none() && booking.group.is_none() { (undo::button(ctx, booking)) }
                 @if around.can_undo && !is_archived && booking.interval.starts() > day.now {
                     form method="post" action={ "/bookings/" (booking.id) "/undo" } data-send {
                         (ctx.hidden_fields())
@@ -201,7 +208,7 @@ fn booking_main(
         div.confirm {
             section.ticket {
                 p.eyebrow { (status_label(ctx, placed, day.now)) }
-                h1 { (placed.desk.label) }
+                h1 { @if asked.is_room && !is_archived && !is_hidden { a href=(crate::rooms::path(booking.desk)) { (placed.desk.label) } } @else { (placed.desk.label) } }
                 dl.facts {
                     (title::facts(ctx, &placed.shown.details))
                     @if is_anothers { dt { (locale.t(if booking.is_guest() { "host" } else { "who" })) } dd.who { (whose(holder)) } }
@@ -234,12 +241,14 @@ fn booking_main(
                 (related_links)
                 (running::actions(ctx, placed, day.now))
                 @if status == BookingStatus::Active {
-                    (title::editor(ctx, &placed.shown.details))
-                    (asked.editor(ctx, &placed.shown.details))
+                    @if !is_archived && !is_hidden {
+                        @let id = if asked.is_missing(&placed.shown.details) { "details-answer" } else if asked.is_room { "sheet-edit-meeting" } else { "sheet-edit" };
+                        p { a #edit href={ "/bookings/" (booking.id) "/edit" } { (locale.t(id)) } }
+                    }
                     p { a href={ "/bookings/" (booking.id) "/calendar.ics" } download { (locale.t("add-to-calendar")) } }
                     @if asked.is_room && !is_hidden && !is_archived { (crate::meetings::room_feed::link(ctx, booking.desk)) }
                 }
-                @if upcoming && !is_anothers { p.links { (guests::link(ctx, &placed.space, None, Some(time))) } }
+                @if upcoming && !is_anothers { p.links { (sheet::guest_link(ctx, &placed.space, None, Some(time))) } }
                 @if upcoming {
                     @if let Some(hold) = booking.hold { p { (waitlist::held_until(ctx, placed, hold.until)) } }
                     (terms::deadline(ctx, placed))
@@ -388,7 +397,7 @@ pub(super) async fn undo(ctx: PageContext, Path(id): Path<String>, form: Form) -
     }
 }
 
-/// Redirects to the plan of a booking's day and time, to choose where to move it.
+/// Redirects to the plan of a booking's day and time, to choose where to move it. A room is chosen on the sheet.
 pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> PageResult {
     let caller = ctx.member()?.caller;
     let id = booking_id(&id)?;
@@ -396,6 +405,9 @@ pub(super) async fn find_new_place(ctx: PageContext, Path(id): Path<String>) -> 
         read(|consistency| ctx.service().booking_with_place(&caller, consistency, id)).await?;
     let placed = &read.indexed.value;
     let booking = &placed.shown.details.booking;
+    if placed.desk.kind() == mesto_booking::spaces::layout::DeskKind::Room {
+        return Ok(redirect(&format!("/bookings/{id}/edit"), Vec::new()));
+    }
     let mut time = TimeRange::from(booking.interval);
     time.from = placed
         .running

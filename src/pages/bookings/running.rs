@@ -5,7 +5,7 @@ use maud::{Markup, html};
 use mesto_booking::{Instant, Interval, bookings::booking::Booking, ids::DeskId};
 use mesto_service::bookings::my_bookings::BookingWithPlace;
 
-use super::{book::done, is_anothers};
+use super::{done, is_anothers};
 use crate::{
     PageError, PageResult,
     shared::{calls::write, context::PageContext, dates, form::Form, layout::icon, links},
@@ -72,7 +72,7 @@ pub(super) fn actions(ctx: &PageContext, placed: &BookingWithPlace, now: Instant
                         button.small { (with_time(ctx, placed, leave, at, now)) }
                     }
                 }
-                a.button.small href={ "/bookings/" (booking.id) "/move" } { (ctx.locale.t("change-desk")) }
+                a.button.small href={ "/bookings/" (booking.id) "/move" } { (ctx.locale.t_of("change-desk", placed.desk.kind(), &[])) }
                 @if placed.is_declinable && !is_anothers(ctx, placed) { (super::cancel_form(ctx, booking.id, booking.version)) }
             }
         }

@@ -13,8 +13,8 @@ use mesto_booking::{
 use mesto_service::bookings::my_bookings::BookingWithPlace;
 
 use super::{
-    series::{WEEKDAYS, weekday_chips},
     series_page::{Refused, after, input, series_id},
+    sheet::repeat::{WEEKDAYS, weekday_chips},
 };
 use crate::{
     PageResult,
@@ -130,7 +130,7 @@ fn filled_fields(
     html! {
         @if !matches!(series.rule.frequency, Frequency::Monthly(..)) { (weekday_chips(ctx, is_ticked)) (copy("was_weekdays", &weekdays.join(" "))) }
         @if next.desk.kind() == DeskKind::Room {
-            (attendees::input(ctx, &value("attendees", &people), problem)) (copy("was_attendees", &people))
+            (attendees::input(ctx, &value("attendees", &people), &value("colleague", ""), problem)) (copy("was_attendees", &people))
             (description_input(ctx, &value("description", description), problem)) (copy("was_description", description))
         }
     }
@@ -159,7 +159,7 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         weekdays: Some(weekdays)
             .filter(|it| !it.is_empty() && it.join(" ") != form.text("was_weekdays")),
         description: is_edited("description").then(|| form.optional("description")),
-        attendees: is_edited("attendees").then(|| pasted_people::requests(&form.text("attendees"))),
+        attendees: (is_edited("attendees") || form.optional("colleague").is_some()).then(Vec::new),
         title: form.optional("title").map(Some),
         answers: crate::meetings::questions::changed(&form),
     };
@@ -167,9 +167,9 @@ pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, form: Form)
         let mut edit = request.parse()?;
         // Single dates may have other people than the form has shown.
         if edit.attendees.is_some() {
-            edit.former_attendees = Some(parse_attendees(&pasted_people::requests(
-                &form.text("was_attendees"),
-            ))?);
+            let former = parse_attendees(&pasted_people::requests(&form.text("was_attendees")))?;
+            edit.attendees = Some(attendees::of_form(&ctx, &form, &former).await?);
+            edit.former_attendees = Some(former);
         }
         write(|| {
             ctx.service()

@@ -22,8 +22,8 @@ use mesto_service::{
 use super::{
     group_page::is_open,
     row,
-    series::in_the_way,
     series_change::{change_form, desks_like},
+    sheet::repeat::in_the_way,
 };
 use crate::{
     PageError, PageResult,
@@ -89,7 +89,8 @@ async fn page(
     let main = html! {
         @if let Some(note) = note {
             div.banner.done role="status" { (icon("check")) strong { (locale.t(&if is_pending && matches!(note, "booked" | "changed") { "done-requested".to_owned() } else { format!("done-series-{note}") })) }
-                @if note == "cancelled" { (super::promoted_after(ctx, &caller, &placed)) } }
+                @if note == "cancelled" { (super::promoted_after(ctx, &caller, &placed)) }
+                @if let Some(first) = placed.first().filter(|_| note == "booked") { (super::undo::button(ctx, &first.shown.details.booking)) } }
         }
         p.eyebrow { (locale.t("series")) }
         h1 { (describe_rule(locale, &series.rule)) }

@@ -1,4 +1,4 @@
-//! A working week at one desk: the days, the hours and the desks that the form of a series offers for it.
+//! A working week at one desk: the days, the hours and the desk that the booking sheet offers for it.
 
 use mesto_booking::{
     ids::{DeskId, UserId},
@@ -23,12 +23,10 @@ const FRIDAY: u8 = 4;
 /// The open days from a date to the Friday of its week.
 pub(super) struct Week {
     pub(super) dates: Vec<LocalDate>,
-    /// The hours that all these days have, on the first of them.
-    pub(super) open: TimeRange,
-    /// The part of those hours that is offered.
+    /// Within the hours that all these days have, on the first of them.
     pub(super) time: TimeRange,
-    /// The desks that are free on the most days; the viewer's own first, then the usual one.
-    pub(super) desks: Vec<Desk>,
+    /// Of the desks that are free on the most days: the viewer's own, the usual one, or the first.
+    pub(super) desk: DeskId,
 }
 
 impl Week {
@@ -37,7 +35,6 @@ impl Week {
         ctx: &PageContext,
         first: &Day,
         usual: Option<DeskId>,
-        wanted: Option<TimeRange>,
     ) -> Result<Option<Self>, Failure> {
         let mut days = vec![first.clone()];
         for later in 1..=FRIDAY.saturating_sub(first.date.weekday()) {
@@ -50,18 +47,10 @@ impl Week {
                 days.extend(Some(day.await?.value).filter(are_desks_open));
             }
         }
-        Ok(Self::of(
-            &days,
-            (usual, wanted),
-            ctx.caller().map(|it| it.user),
-        ))
+        Ok(Self::of(&days, usual, ctx.caller().map(|it| it.user)))
     }
 
-    fn of(
-        days: &[Day],
-        (usual, wanted): (Option<DeskId>, Option<TimeRange>),
-        viewer: Option<UserId>,
-    ) -> Option<Self> {
+    fn of(days: &[Day], usual: Option<DeskId>, viewer: Option<UserId>) -> Option<Self> {
         let all_day = DayParams {
             all_day: true,
             ..DayParams::default()
@@ -77,7 +66,7 @@ impl Week {
         })?;
         let first = days.first()?;
         let open = TimeRange::of(&shared, first)?;
-        let time = wanted.unwrap_or_else(|| working_day(first, open, days.len()));
+        let time = working_day(first, open, days.len());
         let shared = DayParams::at(time, &first.space.details.time_zone);
         let free_days = |desk: &Desk| {
             let is_free = |day: &&Day| {
@@ -93,13 +82,12 @@ impl Week {
         let counted: Vec<(usize, &Desk)> = desks.map(|desk| (free_days(desk), desk)).collect();
         let most = counted.iter().map(|(free, _)| *free).max()?;
         let best = counted.into_iter().filter(|(free, _)| *free == most);
-        let mut desks: Vec<Desk> = best.map(|(_, desk)| desk.clone()).collect();
-        desks.sort_by_key(|desk| (desk.owner() != viewer, Some(desk.id) != usual));
+        let (_, desk) =
+            best.min_by_key(|(_, desk)| (desk.owner() != viewer, Some(desk.id) != usual))?;
         Some(Self {
             dates: days.iter().map(|day| day.date).collect(),
-            open,
             time,
-            desks,
+            desk: desk.id,
         })
     }
 }

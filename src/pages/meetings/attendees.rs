@@ -8,7 +8,7 @@ use mesto_booking::{
     bookings::booking::{Booking, BookingStatus},
     ids::{DeskId, SeriesId},
     meetings::{
-        attendee::{Attendee, Person, Response},
+        attendee::{Attendee, MAX_ATTENDEES, Person, Response},
         invitation::Meeting,
     },
     query::MAX_ATTENDED,
@@ -24,12 +24,52 @@ use crate::{
         errors,
         form::Form,
         notice::Notice,
+        picker,
     },
     spaces::booking_id,
 };
 
-pub(crate) fn of_form(form: &Form) -> Result<Vec<Person>, Failure> {
-    parse_attendees(&requests(&form.text("attendees")))
+/// The people that a form lists. A member's name means that member, unless it is among the `listed` ones already.
+pub(crate) async fn of_form(
+    ctx: &PageContext,
+    form: &Form,
+    listed: &[Person],
+) -> Result<Vec<Person>, Failure> {
+    let mut entries = requests(&format!(
+        "{}\n{}",
+        form.text("attendees"),
+        form.text("colleague")
+    ));
+    let mut picked = Vec::new();
+    for (number, entry) in entries.iter_mut().enumerate().take(MAX_ATTENDEES) {
+        let is_new = |name: &&String| listed.iter().all(|it| it.label() != *name);
+        let Some(name) = entry
+            .name
+            .as_ref()
+            .filter(is_new)
+            .filter(|_| entry.email.is_none() && ctx.service().has_invitations())
+        else {
+            continue;
+        };
+        if let Some((name, address)) =
+            picker::member_named(ctx, &format!("/attendees/{number}"), name).await?
+        {
+            (entry.name, entry.email) = (Some(name), Some(address.to_string()));
+            picked.push(address);
+        }
+    }
+    let mut people = Vec::<Person>::new();
+    for mut person in parse_attendees(&entries)? {
+        person.is_picked.0 = person
+            .email
+            .as_ref()
+            .filter(|it| picked.contains(it))
+            .map(drop);
+        if !people.iter().any(|it| it.is(&person)) {
+            people.push(person);
+        }
+    }
+    Ok(people)
 }
 
 fn line(person: &Person) -> String {
@@ -44,8 +84,14 @@ pub(crate) fn text(attendees: &[Attendee]) -> String {
     Vec::from_iter(attendees.iter().map(|it| line(&it.person))).join("\n")
 }
 
-pub(crate) fn input(ctx: &PageContext, typed: &str, problem: Option<&Problem>) -> Markup {
-    let (locale, entries) = (&ctx.locale, requests(typed));
+/// The picker, which adds a member to the list, and the list. `picking` is the text in the picker.
+pub(crate) fn input(
+    ctx: &PageContext,
+    typed: &str,
+    picking: &str,
+    problem: Option<&Problem>,
+) -> Markup {
+    let (locale, entries) = (&ctx.locale, requests(&format!("{typed}\n{picking}")));
     let wrong = Vec::from_iter(
         problem
             .iter()
@@ -53,7 +99,10 @@ pub(crate) fn input(ctx: &PageContext, typed: &str, problem: Option<&Problem>) -
             .filter(|it| it.pointer.starts_with("/attendees")),
     );
     html! {
-        div {
+        div.picker data-adds-to="attendees" {
+            label.field { span { (locale.t("attendees-add")) } (picker::input(ctx, "colleague", picking, false, None)) }
+        }
+        div.attendees {
             label.field { span { (locale.t("attendees-optional")) }
                 textarea name="attendees" rows="3" autocapitalize="none" spellcheck="false" aria-describedby="attendees-hint" aria-invalid=[wrong.first().map(|_| "true")] { (typed) }
             }
@@ -78,6 +127,7 @@ pub(crate) fn list(ctx: &PageContext, attendees: &[Attendee]) -> Markup {
         _ if it.person.email.is_some() && (!it.emailed || it.missed_change) => {
             Some("attendee-not-emailed")
         }
+        _ if it.person.is_picked.0.is_some() => Some("attendee-member"),
         _ => None,
     };
     html! { @for attendee in attendees {

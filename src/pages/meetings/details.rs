@@ -2,37 +2,20 @@
 
 use axum::{extract::Path, http::header, response::IntoResponse};
 use maud::{Markup, html};
-use mesto_api::{
-    bookings::wire::info::{parse_description, parse_info},
-    problem::Problem,
-};
+use mesto_api::problem::Problem;
 use mesto_booking::{
-    bookings::{booking::Booking, info::NewInfo},
-    format::Added,
-    ids::{BookingId, DeskId},
+    bookings::booking::Booking,
+    ids::DeskId,
     meetings::question::{Answer, Question},
     query::BookingDetails,
     spaces::layout::DeskKind,
-    text::Description,
 };
-use mesto_service::{
-    Failure,
-    bookings::booking::{DetailsEdit, Move},
-    meetings::questions::{GivenAnswers, as_given},
-};
+use mesto_service::meetings::questions::GivenAnswers;
 
 use super::{attendees, questions};
 use crate::{
-    PageError, PageResult,
-    bookings::done,
-    shared::{
-        calls::{read, write},
-        context::PageContext,
-        form::Form,
-        input::alert,
-        layout::{NavItem, Page},
-        links,
-    },
+    PageResult,
+    shared::{calls::read, context::PageContext, form::Form, links},
     spaces::booking_id,
 };
 
@@ -42,7 +25,6 @@ pub(crate) struct Asked {
     pub(crate) questions: Vec<Question>,
     pub(crate) needs_approval: bool,
     pub(crate) is_room: bool,
-    is_staff: bool,
 }
 
 impl Asked {
@@ -60,7 +42,6 @@ impl Asked {
             questions: space.details.questions().to_vec(),
             needs_approval: space.details.rules.approval.0.is_some() && !is_staff,
             is_room: desk.kind() == DeskKind::Room,
-            is_staff,
         }
     }
 
@@ -68,73 +49,18 @@ impl Asked {
         questions::given(form, &self.questions)
     }
 
-    /// The title, the description and the attendees in the form of a new booking.
-    pub(crate) fn info(form: &Form) -> Result<NewInfo, Failure> {
-        let attendees = Added(Some(attendees::of_form(form)?).filter(|it| !it.is_empty()));
-        Ok(NewInfo {
-            attendees,
-            description: Added(parse_description(form.optional("description").as_deref())?),
-            ..parse_info(form.optional("title").as_deref(), None)?
-        })
-    }
-
-    /// The inputs of the questions. `sent` is the form that was refused.
-    pub(crate) fn question_inputs(
-        &self,
-        ctx: &PageContext,
-        sent: Option<&Form>,
-        problem: Option<&Problem>,
-    ) -> Markup {
-        let given = sent.map(|form| self.answers(form)).unwrap_or_default();
-        questions::inputs(ctx, &self.questions, !self.is_staff, &given, problem)
-    }
-
-    /// Those, and the attendees of a room.
-    pub(crate) fn inputs(
-        &self,
-        ctx: &PageContext,
-        sent: Option<&Form>,
-        problem: Option<&Problem>,
-    ) -> Markup {
-        html! {
-            (self.question_inputs(ctx, sent, problem))
-            @if self.is_room { (attendees::input(ctx, &sent.map(|form| form.text("attendees")).unwrap_or_default(), problem))
-                (description_input(ctx, &sent.map(|form| form.text("description")).unwrap_or_default(), problem)) }
-        }
-    }
-
     /// The note above a button that makes a request and not a booking.
     pub(crate) fn approval_note(&self, ctx: &PageContext, id: &str) -> Markup {
         html! { @if self.needs_approval { p.banner.moving { (ctx.locale.t(id)) } } }
     }
 
-    /// The folded form that changes a booking's answers and attendees. It is open while a required answer is missing.
-    pub(crate) fn editor(&self, ctx: &PageContext, details: &BookingDetails) -> Markup {
-        let is_missing = self.questions.iter().any(|question| {
-            question.is_required && !details.answers.iter().any(|it| question.is_answered_by(it))
-        });
-        let inputs = html! {
-            (questions::inputs(ctx, &self.questions, !self.is_staff, &as_given(&self.questions, &details.answers), None))
-            @if self.is_room { (attendees::input(ctx, &attendees::text(&details.attendees), None))
-                (description_input(ctx, details.description.as_ref().map_or("", Description::as_str), None)) }
-        };
-        html! { @if self.is_room || !self.questions.is_empty() {
-            details open[is_missing] {
-                summary { (ctx.locale.t(if self.questions.is_empty() { "details-invite" } else if self.is_room { "details-change" } else { "details-answer" })) }
-                (form(ctx, details.booking.id, Some(details.booking.version), &inputs))
-            }
-        } }
-    }
-}
-
-fn form(ctx: &PageContext, id: BookingId, version: Option<u32>, inputs: &Markup) -> Markup {
-    html! {
-        form.stack method="post" action={ "/bookings/" (id) "/details" } data-send {
-            (ctx.hidden_fields())
-            input type="hidden" name="version" value=[version];
-            (inputs)
-            button { (ctx.locale.t("save")) }
-        }
+    /// Whether a booking lacks a required answer.
+    pub(crate) fn is_missing(&self, details: &BookingDetails) -> bool {
+        let is_answered =
+            |question: &Question| details.answers.iter().any(|it| question.is_answered_by(it));
+        self.questions
+            .iter()
+            .any(|it| it.is_required && !is_answered(it))
     }
 }
 
@@ -149,7 +75,7 @@ pub(crate) fn description_input(
         .find(|it| it.pointer == "/description");
     html! { @if ctx.service().has_invitations() { div {
         label.field { span { (ctx.locale.t("description-optional")) }
-            textarea name="description" rows="3" aria-invalid=[wrong.map(|_| "true")] { (typed) }
+            textarea name="description" rows="2" aria-invalid=[wrong.map(|_| "true")] { (typed) }
         }
         @if let Some(error) = wrong { p.wrong { (crate::shared::errors::field(&ctx.locale, error)) } }
     } } }
@@ -220,66 +146,6 @@ pub(crate) fn facts(ctx: &PageContext, details: &BookingDetails) -> Markup {
         @for answer in &details.answers { dt.user-text { (answer.label) } dd.who.user-text { (questions::value(&ctx.locale, answer)) } }
         (approved(ctx, details))
         @if !details.attendees.is_empty() { dt { (ctx.locale.t("attendees")) } dd.who.user-text { (attendees::list(ctx, &details.attendees)) } }
-    }
-}
-
-pub(crate) async fn change(ctx: PageContext, Path(id): Path<String>, sent: Form) -> PageResult {
-    let (caller, id, service, keyed) = (
-        ctx.member()?.caller,
-        booking_id(&id)?,
-        ctx.service(),
-        sent.write(),
-    );
-    let details = read(|consistency| service.booking(&caller, consistency, id))
-        .await?
-        .indexed
-        .value
-        .details;
-    let asked = Asked::at(&ctx, details.booking.desk).await;
-    let version = sent.text("version").parse().ok();
-    let changed = async {
-        let description = parse_description(sent.optional("description").as_deref())?;
-        let edit = DetailsEdit {
-            description: Some(description)
-                .filter(|it| *it != details.description && !sent.all("description").is_empty()),
-            title: None,
-            answers: Some(asked.answers(&sent)).filter(|_| {
-                !asked.is_room
-                    || questions::differ(&ctx.locale, &sent, &asked.questions, &details.answers)
-            }),
-            attendees: asked
-                .is_room
-                .then(|| attendees::of_form(&sent))
-                .transpose()?,
-        };
-        let stays = Move::none(id, version);
-        write(|| service.change_booking(&caller, &keyed, sent.channel(), stays, &edit))
-            .await
-            .0
-    };
-    let problem = match changed.await {
-        Ok(_) => return Ok(done(id, "details", false)),
-        Err(failure) if is_about_details(&failure) => Problem::from(failure),
-        Err(failure) => return Err(PageError::of_form(failure, &ctx, &sent)),
-    };
-    let title = ctx.locale.t("details-change");
-    let main = html! { section.narrow { h1 { (title) } (alert(&ctx, Some(&problem))) (form(&ctx, id, version, &asked.inputs(&ctx, Some(&sent), Some(&problem)))) } };
-    Ok(Page::new(title, NavItem::Bookings, main)
-        .status(problem.code().status())
-        .show(&ctx))
-}
-
-/// Whether other answers or attendees would avoid a failure.
-pub(crate) fn is_about_details(failure: &Failure) -> bool {
-    match failure {
-        Failure::Fields(errors) => errors.iter().any(|it| {
-            ["/answers", "/attendees", "/title", "/description"]
-                .iter()
-                .any(|own| it.pointer.starts_with(own))
-        }),
-        Failure::Questions(_) => true,
-        Failure::Refused(refused) => refused.refusal.code() == "over_capacity",
-        _ => false,
     }
 }
 

@@ -7,7 +7,7 @@ use axum::{
 };
 use maud::{Markup, html};
 use mesto_api::{extract::ClientAddress, problem::Problem};
-use mesto_booking::meetings::device::Device;
+use mesto_booking::{Instant, instant::MINUTE_MS, meetings::device::Device};
 use mesto_service::{
     Failure,
     meetings::display::{Action, Meeting, RoomNow, RoomState, Screen},
@@ -18,7 +18,7 @@ use crate::{
     shared::{
         calls::write,
         context::PageContext,
-        errors,
+        day_bar, errors,
         form::Form,
         input::{Input, alert},
         layout::{NavItem, Page, redirect},
@@ -31,6 +31,8 @@ const PATH: &str = "/display";
 const COOKIE: &str = "mesto_display";
 /// The most later meetings that a room lists.
 const NEXT_MAX: usize = 4;
+/// The most lengths that are all offered.
+const LENGTHS_MAX: usize = 5;
 
 async fn device(ctx: &PageContext, headers: &HeaderMap) -> Result<Device, Failure> {
     ctx.set_return_page(PATH);
@@ -127,31 +129,66 @@ fn room(ctx: &PageContext, screen: &Screen, room: &RoomNow) -> Markup {
             @if it.is_checked_in { " " span.tag.free { (locale.t("today-arrived")) } }
         }
     };
+    // The button says whose meeting it is, because the next one takes its place.
+    let check_in = |id| {
+        let meeting = room.meetings.iter().find(|it| it.id == id);
+        let whose = meeting.map(|it| {
+            format!(
+                ": {} {}",
+                locale.span(it.interval, zone),
+                it.title.as_ref().map_or("", |it| it.as_str())
+            )
+        });
+        format!(
+            "{}{}",
+            locale.t("today-check-in"),
+            whose.unwrap_or_default().trim_end()
+        )
+    };
     html! {
         section class={ "card " (class) } {
             h2 { @if screen.rooms.len() > 1 { span { (room.desk.label) } } (state) }
             @if let Some(meeting) = running { p { (about(meeting)) } }
-            div.actions { @for action in &room.actions {
-                @let (name, id, at, label) = match *action {
-                    Action::CheckIn(id) => ("check-in", id.to_string(), screen.now, locale.t("today-check-in")),
+            div.actions { @for action in offered(&room.actions, screen.now) {
+                @let (name, id, at, label) = match action {
+                    Action::CheckIn(id) => ("check-in", id.to_string(), screen.now, check_in(id)),
                     Action::Book(id, at) => ("book", id.to_string(), at, with_time("display-book", at)),
                     Action::Extend(id, at) => ("extend", id.to_string(), at, with_time("extend-to", at)),
-                    Action::End(id, at) => ("end", id.to_string(), at, with_time("end-at", at)),
+                    Action::End(id, at) => ("end", id.to_string(), at, with_time("display-end", at)),
+                    Action::Undo(id) => ("undo", id.to_string(), screen.now, locale.t("notice-undo")),
                 };
                 form method="post" action={ (PATH) "/press" } data-send {
                     (ctx.hidden_fields())
                     input type="hidden" name="action" value=(name);
                     input type="hidden" name="id" value=(id);
                     input type="hidden" name="at" value=(links::instant(at));
-                    button.main[matches!(name, "check-in" | "book")] { (label) }
+                    button.user-text.main[matches!(name, "check-in" | "book")] { (label) }
                 }
             } }
+            @if let Some(open) = room.open { (day_bar::show(locale, zone, open, room.meetings.iter().map(|it| it.interval), Some(screen.now))) }
             @if !later.is_empty() {
                 h3 { (locale.t("display-next")) }
                 ul { @for meeting in later.iter().take(if room.actions.is_empty() { usize::MAX } else { NEXT_MAX }) { li { (about(meeting)) } } }
             }
         }
     }
+}
+
+/// Of many lengths, the first and those that end on the half hour.
+fn offered(actions: &[Action], now: Instant) -> Vec<Action> {
+    let is_many = actions
+        .iter()
+        .filter(|it| matches!(it, Action::Book(..)))
+        .count()
+        > LENGTHS_MAX;
+    let is_round = |at: Instant| {
+        at.as_ms().is_multiple_of(30 * MINUTE_MS) || at.ms_since(now) <= 15 * MINUTE_MS
+    };
+    actions
+        .iter()
+        .copied()
+        .filter(|it| !is_many || !matches!(it, Action::Book(_, at) if !is_round(*at)))
+        .collect()
 }
 
 pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> PageResult {
@@ -165,6 +202,7 @@ pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> P
         "book" => Some(Action::Book(id.parse().ok()?, at?)),
         "extend" => Some(Action::Extend(id.parse().ok()?, at?)),
         "end" => Some(Action::End(id.parse().ok()?, at?)),
+        "undo" => Some(Action::Undo(id.parse().ok()?)),
         _ => None,
     };
     let pressed = async {
@@ -179,7 +217,7 @@ pub(crate) async fn press(ctx: PageContext, headers: HeaderMap, form: Form) -> P
     match pressed.await {
         Ok(_) | Err(Failure::Unauthenticated) => Ok(redirect(PATH, Vec::new())),
         Err(failure @ (Failure::Refused(_) | Failure::NotFound(_) | Failure::Fields(_))) => {
-            Ok(Notice::new(errors::title(&ctx.locale, &failure.into())).at(&ctx, PATH, ""))
+            Ok(Notice::refusal(errors::title(&ctx.locale, &failure.into())).at(&ctx, PATH, ""))
         }
         Err(failure) => Err(PageError::of_form(failure, &ctx, &form)),
     }

@@ -4,7 +4,8 @@ use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{extract::ClientAddress, meetings::wire::request::RoomRequest, problem::Problem};
 use mesto_booking::{
-    Interval, bookings::booking::BookingStatus, meetings::approval::Approval, text::TimeZoneName,
+    Interval, bookings::booking::BookingStatus, ids::DeskId, meetings::approval::Approval,
+    spaces::layout::Space, text::TimeZoneName,
 };
 use mesto_service::{
     Failure,
@@ -17,7 +18,7 @@ use crate::{
     shared::{
         calls::{read, write},
         context::PageContext,
-        dates,
+        date_bar, dates, day_bar,
         form::Form,
         input::{Input, alert, choice},
         layout::{NavItem, Page, redirect},
@@ -27,6 +28,37 @@ use crate::{
 
 fn path(space: &str) -> String {
     format!("/spaces/{}/request", links::encoded(space))
+}
+
+/// The page on which the public asks for one room.
+pub(crate) fn link(space: &Space, room: DeskId) -> String {
+    links::with_query(
+        &path(space.details.slug.as_str()),
+        [("desk", room.to_string())],
+    )
+}
+
+/// A room's photo, description and day.
+fn about(ctx: &PageContext, room: &PublicRoom, zone: &TimeZoneName) -> Markup {
+    let open = room
+        .slots
+        .first()
+        .zip(room.slots.last())
+        .and_then(|((first, _), (last, _))| Interval::new(first.starts(), last.ends()).ok());
+    let (taken, free) = (
+        room.slots
+            .iter()
+            .filter(|(_, is_free)| !is_free)
+            .map(|(it, _)| *it),
+        free_times(room),
+    );
+    html! {
+        p.fine { (crate::spaces::traits(ctx, &room.desk).join(", ")) }
+        (crate::rooms::about(ctx, &room.desk))
+        @if let Some(open) = open { (day_bar::show(&ctx.locale, zone, open, taken, None)) }
+        @if free.is_empty() { p { (ctx.locale.t("request-not-free")) } }
+        @else { p { @for time in &free { span.tag.free { (ctx.locale.span(*time, zone)) } " " } } }
+    }
 }
 
 /// The stretches of time in which a room is free.
@@ -62,9 +94,9 @@ async fn page(
     ctx: &PageContext,
     space: &str,
     value: &(dyn Fn(&str) -> String + Sync),
-    sent: Option<(&Form, &Problem)>,
+    sent: Option<(&Form, Option<&Problem>)>,
 ) -> PageResult {
-    let (locale, date) = (&ctx.locale, value("date").parse().ok());
+    let (locale, date) = (&ctx.locale, date_bar::date_in(value));
     let found = read(|consistency| ctx.service().public_rooms(consistency, space, date)).await?;
     let all = &found.indexed.value;
     let link = |date: Option<_>, desk: String| {
@@ -83,36 +115,36 @@ async fn page(
     let title = locale.t_with("request-title", &[("space", all.name.to_string().into())]);
     let main = html! {
         h1 { (title) }
+        @if !ctx.service().has_mail_server() { p.alert { (locale.t("request-no-mail")) } }
         @if let Some(room) = chosen {
-            section.narrow {
-                h2 { (room.desk.label) ", " (locale.date(all.date)) }
-                (alert(ctx, sent.map(|(_, problem)| problem)))
+            section.narrow.roomy {
+                h2 { (room.desk.label) }
+                (alert(ctx, sent.and_then(|(_, problem)| problem)))
                 (request_form(ctx, (space, all), room, sent))
                 p { a href=(link(None, String::new())) { (locale.t("back")) } }
             }
         } @else {
             p.lead { (locale.t_with("request-why", &[("city", locale.city(&all.time_zone).into())])) }
-            form.find-room method="get" action=(path(space)) {
+            form.find-room #request-date method="get" action=(path(space)) {
                 label.field { span { (locale.t("date")) } input type="date" name="date" value=(all.date) min=(all.today) required; }
                 button.small { (locale.t("show")) }
                 a.button.small href=(link(dates::plus_days(all.date, 1), String::new())) { (locale.t("day-after")) }
             }
             h2 { (locale.date(all.date)) }
             div.cards { @for room in &all.rooms {
-                @let free = free_times(room);
                 section.card {
                     h3 { (room.desk.label) }
-                    p.fine { (crate::spaces::traits(ctx, &room.desk).join(", ")) }
-                    @if free.is_empty() { p { (locale.t("request-not-free")) } } @else {
-                        p { @for time in &free { span.tag.free { (locale.span(*time, &all.time_zone)) } " " } }
-                        a.button.main href=(link(None, room.desk.id.to_string())) aria-label={ (locale.t("request-ask")) ": " (room.desk.label) } { (locale.t("request-ask")) }
+                    (about(ctx, room, &all.time_zone))
+                    // The button sends the date that the field shows, applied or not.
+                    @if !free_times(room).is_empty() {
+                        button.main form="request-date" name="desk" value=(room.desk.id) aria-label={ (locale.t("request-ask")) ": " (room.desk.label) } { (locale.t("request-ask")) }
                     }
                 }
             } }
         }
     };
     let status = sent
-        .map(|(_, problem)| problem.code().status())
+        .and_then(|(_, problem)| Some(problem?.code().status()))
         .unwrap_or_default();
     Ok(Page::new(title, NavItem::Elsewhere, main)
         .status(status)
@@ -124,9 +156,9 @@ fn request_form(
     ctx: &PageContext,
     (space, all): (&str, &PublicRooms),
     room: &PublicRoom,
-    sent: Option<(&Form, &Problem)>,
+    sent: Option<(&Form, Option<&Problem>)>,
 ) -> Markup {
-    let (locale, problem) = (&ctx.locale, sent.map(|(_, problem)| problem));
+    let (locale, problem) = (&ctx.locale, sent.and_then(|(_, problem)| problem));
     let typed = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
     let free = room
         .slots
@@ -134,6 +166,10 @@ fn request_form(
         .filter(|(_, is_free)| *is_free)
         .map(|(slot, _)| *slot);
     let time = |at| (links::instant(at), locale.time(at, &all.time_zone));
+    let chosen = |name| {
+        sent.map(|(form, _)| on_date(form, name, &all.time_zone))
+            .unwrap_or_default()
+    };
     let input = |name, kind| {
         Input {
             name,
@@ -150,14 +186,16 @@ fn request_form(
         .map(|(form, _)| questions::given(form, &room.questions))
         .unwrap_or_default();
     html! {
-        p { @for time in free_times(room) { span.tag.free { (locale.span(time, &all.time_zone)) } " " } }
         form.stack method="post" action=(path(space)) data-send {
             (ctx.hidden_fields())
             input type="hidden" name="desk" value=(room.desk.id);
-            input type="hidden" name="date" value=(all.date);
-            div.day-choices {
-                (choice("starts_at", &locale.t("from"), free.clone().map(|it| time(it.starts())), &typed("starts_at")))
-                (choice("ends_at", &locale.t("to"), free.map(|it| time(it.ends())), &typed("ends_at")))
+            (date_bar::show(ctx, (all.date, all.today), false, &html! {}))
+            div #request-day data-part {
+                (about(ctx, room, &all.time_zone))
+                div.day-choices {
+                    (choice("starts_at", &locale.t("from"), free.clone().map(|it| time(it.starts())), &chosen("starts_at")))
+                    (choice("ends_at", &locale.t("to"), free.map(|it| time(it.ends())), &chosen("ends_at")))
+                }
             }
             @if problem.is_some_and(|it| it.errors().iter().any(|error| error.pointer == "/ends_at")) { p.wrong { (locale.t("request-end-first")) } }
             (input("name", "text"))
@@ -168,6 +206,15 @@ fn request_form(
     }
 }
 
+/// A time of the form on the date that the form shows. Its lists of times may be those of another day.
+fn on_date(form: &Form, name: &str, zone: &TimeZoneName) -> String {
+    let moved = || {
+        let [starts, at] = ["starts_at", name].map(|it| links::instant_in_query(&form.text(it)));
+        date_bar::moved_to(form.text("date").parse().ok()?, zone, starts?, at?)
+    };
+    moved().map_or_else(|| form.text(name), links::instant)
+}
+
 pub(crate) async fn create(
     ctx: PageContext,
     ClientAddress(client): ClientAddress,
@@ -175,19 +222,23 @@ pub(crate) async fn create(
     form: Form,
 ) -> PageResult {
     let service = ctx.service();
-    let rooms = service
+    if date_bar::is_browsing(&|name| form.text(name)) {
+        return page(&ctx, &space, &|name| form.text(name), Some((&form, None))).await;
+    }
+    let PublicRooms {
+        rooms, time_zone, ..
+    } = service
         .public_rooms(mesto_service::Consistency::LOCAL, &space, None)
         .await?
-        .value
-        .rooms;
+        .value;
     let room = rooms
         .iter()
         .find(|it| it.desk.id.to_string() == form.text("desk"))
         .ok_or(Failure::NotFound("desk"))?;
     let request = RoomRequest {
         desk: form.text("desk"),
-        starts_at: form.text("starts_at"),
-        ends_at: form.optional("ends_at"),
+        starts_at: on_date(&form, "starts_at", &time_zone),
+        ends_at: Some(on_date(&form, "ends_at", &time_zone)).filter(|it| !it.is_empty()),
         name: form.text("name"),
         email: form.text("email"),
         answers: questions::given(&form, &room.questions),
@@ -208,7 +259,7 @@ pub(crate) async fn create(
                 &ctx,
                 &space,
                 &|name| form.text(name),
-                Some((&form, &failure.into())),
+                Some((&form, Some(&failure.into()))),
             )
             .await
         }
@@ -217,9 +268,13 @@ pub(crate) async fn create(
 }
 
 pub(crate) async fn sent(ctx: PageContext) -> PageResult {
-    let title = ctx.locale.t("request-sent");
-    let main =
-        html! { section.narrow { h1 { (title) } p.lead { (ctx.locale.t("request-sent-why")) } } };
+    let (title, why) = if ctx.service().has_mail_server() {
+        ("request-sent", "request-sent-why")
+    } else {
+        ("problem-mail-off", "request-no-mail")
+    };
+    let title = ctx.locale.t(title);
+    let main = html! { section.narrow { h1 { (title) } p.lead { (ctx.locale.t(why)) } } };
     Ok(Page::new(title, NavItem::Elsewhere, main).show(&ctx))
 }
 

@@ -20,7 +20,7 @@ use crate::shared::{
 };
 
 /// The field of a form that has asked the questions of a booking's new desk.
-const ANSWERED: &str = "answered";
+pub(crate) const ANSWERED: &str = "answered";
 
 /// The page that asks the questions which a form has left open, and sends the form again with the answers.
 pub(crate) fn page(ctx: &PageContext, form: &Form, open: &OpenQuestions) -> Response<Body> {

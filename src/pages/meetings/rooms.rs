@@ -1,4 +1,4 @@
-//! "A room for 4, now or at 15:00": the form on the home page, and the search that it starts.
+//! Rooms on the home page: those that are free soonest, and the search for "a room for 4, tomorrow at 15:00".
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
@@ -14,13 +14,22 @@ use mesto_service::spaces::day::{Cell, Day, WhichDay};
 use crate::{
     PageResult,
     shared::{
-        calls::read, context::PageContext, input::choice, layout::redirect, links, notice::Notice,
+        calls::read,
+        context::PageContext,
+        date_bar,
+        input::choice,
+        layout::{icon, redirect},
+        links,
+        notice::Notice,
     },
 };
 
 /// The length of the meeting that is offered.
 const USUAL_MS: u64 = HOUR_MS;
 const USUAL_PEOPLE: u16 = 2;
+/// The number of rooms offered at once, and the most that are held against the rules to find them.
+const OFFERED: usize = 3;
+const TRIED: usize = 20;
 
 fn rooms(day: &Day) -> impl Iterator<Item = &(Desk, Vec<Cell>)> {
     day.desks
@@ -41,22 +50,34 @@ fn slots<'a>(
     all.filter(|(_, cell)| !matches!(cell, Cell::Over | Cell::Closed))
 }
 
-fn timeline(day: &Day) -> String {
-    let hall = rooms(day)
-        .next()
-        .map(|(desk, _)| desk.hall.to_string())
-        .unwrap_or_default();
-    let pairs = [
-        ("date", day.date.to_string()),
-        ("hall", hall),
-        ("kind", "room".to_owned()),
-    ];
-    links::with_given(&format!("/spaces/{}", day.space.details.slug), pairs)
+fn calendar(day: &Day) -> String {
+    let pairs = [("date", day.date.to_string()), ("kind", "room".to_owned())];
+    links::with_query(
+        &format!("/spaces/{}/calendar", day.space.details.slug),
+        pairs,
+    )
 }
 
-/// Nothing for a space without rooms.
-pub(crate) fn form(ctx: &PageContext, day: &Day) -> Markup {
+fn sheet(day: &Day, room: &Desk, time: Interval) -> String {
+    let pairs = [
+        ("desk", room.id.to_string()),
+        ("starts_at", links::instant(time.starts())),
+        ("ends_at", links::instant(time.ends())),
+    ];
+    links::with_query(&format!("/spaces/{}/book", day.space.details.slug), pairs)
+}
+
+/// The rooms that are free soonest, and the search for another day. Nothing for a space without rooms.
+pub(crate) fn offer(ctx: &PageContext, day: &Day) -> Markup {
     let (locale, details) = (&ctx.locale, &day.space.details);
+    let soonest = |room| slots(day, room).find_map(|(slot, _)| free_from(day, room, slot.starts()));
+    let mut free = Vec::from_iter(rooms(day).filter_map(|room| Some((&room.0, soonest(room)?))));
+    free.sort_by_key(|(room, time)| (time.starts(), room.capacity.0));
+    let can_book = |(room, time): &&(&Desk, Interval)| {
+        ctx.caller()
+            .and_then(|it| ctx.service().refusal_of(it, room.id, *time))
+            .is_none()
+    };
     let starts = BTreeSet::from_iter(
         rooms(day)
             .flat_map(|room| slots(day, room))
@@ -72,8 +93,9 @@ pub(crate) fn form(ctx: &PageContext, day: &Day) -> Markup {
             },
         )
     };
-    let running = starts.range(..=day.now).next_back();
-    let times = running
+    let times = starts
+        .range(..=day.now)
+        .next_back()
         .into_iter()
         .chain(starts.range(day.now.plus_ms(1)..))
         .map(time);
@@ -84,19 +106,27 @@ pub(crate) fn form(ctx: &PageContext, day: &Day) -> Markup {
     let sizes = (1..=largest)
         .filter(|it| *it <= 12 || it.is_multiple_of(5) || *it == largest)
         .map(|it| (it.to_string(), it.to_string()));
-    html! { @if rooms(day).next().is_some() {
+    html! { @if rooms(day).next().is_some() { section.offer {
+        div.offer-head { h2 { (details.name) } }
+        ul.offers { @for (room, time) in free.iter().take(TRIED).filter(can_book).take(OFFERED) {
+            li { a.offer-desk.of-room href=(sheet(day, room, *time)) {
+                strong.user-text { (room.label) }
+                span { (ctx.interval(*time, &details.time_zone)) @if let Some(capacity) = crate::spaces::capacity(locale, room) { " · " (capacity) } }
+                em { (locale.t("book")) }
+            } }
+        } }
         div.find-room {
             @if !starts.is_empty() {
                 form method="get" action={ "/spaces/" (details.slug) "/room" } aria-label={ (locale.t("room-find")) ": " (details.name) } {
-                    input type="hidden" name="date" value=(day.date);
                     (choice("people", &locale.t("room-for"), sizes, &USUAL_PEOPLE.to_string()))
-                    (choice("at", &locale.near_date(day.date, day.today), times, ""))
+                    label.field { span { (locale.t("date")) } input type="date" name="date" value=(day.date) min=(day.today) required; }
+                    (choice("at", &locale.t("from"), times, ""))
                     button.small { (locale.t("room-find")) }
                 }
             }
-            a href=(timeline(day)) { (locale.t("room-timeline")) }
         }
-    } }
+        p { a.button href=(calendar(day)) { (icon("calendar")) (locale.t("calendar")) } }
+    } } }
 }
 
 /// The time from the slot of `at` on that a room is free, up to the usual length or the shortest that its rules allow.
@@ -118,7 +148,7 @@ fn free_from(day: &Day, room: &(Desk, Vec<Cell>), at: Instant) -> Option<Interva
     free.filter(|it| day.grids.allows_length(&room.0, it.length_ms()))
 }
 
-/// Leads to the confirmation of the smallest room that is large enough and free, or to the timeline if there is none.
+/// Leads to the confirmation of the smallest room that is large enough and free, or to the calendar if there is none.
 pub(crate) async fn find(
     ctx: PageContext,
     Path(space): Path<String>,
@@ -136,6 +166,7 @@ pub(crate) async fn find(
     .value;
     let people = value("people").parse().unwrap_or(USUAL_PEOPLE);
     let at = links::instant_in_query(&value("at"))
+        .and_then(|at| date_bar::moved_to(day.date, &day.space.details.time_zone, at, at))
         .unwrap_or(day.now)
         .max(day.now);
     let large_enough =
@@ -156,15 +187,7 @@ pub(crate) async fn find(
             room.capacity.0.unwrap_or(u16::MAX),
         )
     }) else {
-        return Ok(Notice::new(ctx.locale.t("room-none")).at(&ctx, &timeline(&day), ""));
+        return Ok(Notice::refusal(ctx.locale.t("room-none")).at(&ctx, &calendar(&day), ""));
     };
-    let pairs = [
-        ("desk", room.id.to_string()),
-        ("starts_at", links::instant(time.starts())),
-        ("ends_at", links::instant(time.ends())),
-    ];
-    Ok(redirect(
-        &links::with_query(&format!("/spaces/{}/book", day.space.details.slug), pairs),
-        Vec::new(),
-    ))
+    Ok(redirect(&sheet(&day, room, time), Vec::new()))
 }

@@ -6,7 +6,6 @@ pub(crate) mod lines;
 pub(crate) mod new_terms;
 pub(crate) mod overage;
 pub(crate) mod team;
-pub(crate) mod team_booking;
 
 use axum::extract::RawQuery;
 use maud::{Markup, html};
@@ -105,7 +104,7 @@ async fn page(
     Ok(page.status(status.unwrap_or_default()).show(ctx))
 }
 
-/// A line for other pages, with what is left in a month and a link here. Empty for a member without a plan, a team or a desk.
+/// Meters for other pages, with what is left in a month and a link here. Empty for a member without a plan, a team or a desk.
 pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<Markup, Failure> {
     let Some(caller) = ctx.caller() else {
         return Ok(html! {});
@@ -120,21 +119,23 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
         .iter()
         .filter(|it| !matches!(it.source, Source::Pass(_)) || it.left() != Some(0))
         .filter(|it| it.allowance.amount != Some(0));
+    let balances = Vec::from_iter(balances.cloned());
     Ok(html! {
         @for (_, team) in invitations.iter().take(1).filter(|_| allowance.team.is_none()) {
             div.banner { p.user-text { (locale.t_with("team-invited", &[("team", team.to_string().into())])) } a.button.small href=(team::PATH) { (locale.t("team-answer")) } }
         }
         @if allowance.plan.is_some() || allowance.team.is_some() || !allowance.balances.is_empty() || !desks.is_empty() {
-            div.banner data-membership {
-                p {
-                    @if let Some(plan) = &allowance.plan { strong { (plan.name) } ". " }
-                    @if let Some(left) = hours_left(locale, &allowance) { (left) " " }
-                    @if balances.clone().next().is_some() { (month_name(locale, allowance.month)) " – " }
-                    @for balance in balances {
-                        (allowances::kinds(locale, balance.allowance.kinds)) " (" (locale.t(&format!("allowance-of-{}", balance.source.name()))) "): "
-                        (allowances::left(locale, balance)) ". "
+            div.banner.meters data-membership {
+                div {
+                    @if let Some(plan) = &allowance.plan { p { strong.user-text { (plan.name) } } }
+                    @if let (Some(left), Some(hours)) = (allowance.left_ms(), allowance.plan.as_ref().and_then(|it| it.hours_per_month)) {
+                        ul.balances { li {
+                            span { (hours_left(locale, &allowance).unwrap_or_default()) }
+                            meter max=(u64::from(hours) * 60) value=(left / 60_000) aria-label=(locale.t("membership-hours")) {}
+                        } }
                     }
-                    @for own in &desks { (desks::title(locale, own)) ". " }
+                    @if !balances.is_empty() { p.fine { (month_name(locale, allowance.month)) } (allowances::balances(locale, &balances)) }
+                    @for own in &desks { p { (desks::title(locale, own)) } }
                 }
                 a.button.small href="/membership" { (locale.t("membership")) }
                 @if allowance.team.is_some() { a.button.small href=(team::PATH) { (locale.t("team")) } }
@@ -199,7 +200,13 @@ pub(crate) fn booked_kinds(locale: &Locale, used: &Used) -> String {
     let part = |kind| {
         let days = allowances::quantity(locale, Unit::Days, used.days(kind));
         let hours = allowances::quantity(locale, Unit::Hours, used.booked_minutes(kind, false));
-        format!("{}: {days}, {hours}", kind_name(locale, kind))
+        // Days say nothing of a room, which is booked by the hour.
+        let amount = if kind == DeskKind::Room {
+            hours
+        } else {
+            format!("{days}, {hours}")
+        };
+        format!("{}: {amount}", kind_name(locale, kind))
     };
     let mut parts = Vec::from_iter(
         DeskKind::ALL

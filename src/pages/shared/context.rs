@@ -97,6 +97,15 @@ impl PageContext {
         }
     }
 
+    /// The failure to show for a space that was not found. It may be private, and the visitor a member whose session cannot be
+    /// checked at present.
+    pub(crate) fn unless_unknown(&self, failure: Failure) -> Failure {
+        match (failure, &self.visitor) {
+            (Failure::NotFound(_), Visitor::Unknown(cause)) => cause.clone(),
+            (failure, _) => failure,
+        }
+    }
+
     /// Whether private spaces are hidden from the visitor.
     #[must_use]
     pub fn is_stranger(&self) -> bool {

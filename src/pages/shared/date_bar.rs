@@ -22,10 +22,11 @@ pub(crate) fn is_browsing(value: &dyn Fn(&str) -> String) -> bool {
     !value("day").is_empty() || !value("apply").is_empty()
 }
 
-/// `more` holds further fields that the Apply button applies.
+/// With `has_days` the next days have buttons. `more` holds further fields that the Apply button applies.
 pub(crate) fn show(
     ctx: &PageContext,
     (date, today): (LocalDate, LocalDate),
+    has_days: bool,
     more: &Markup,
 ) -> Markup {
     let locale = &ctx.locale;
@@ -34,12 +35,12 @@ pub(crate) fn show(
         // Enter in a field presses the first button, which must be the one that books.
         button.vh tabindex="-1" aria-hidden="true" {}
         div.date-bar {
-            div.day-buttons role="group" aria-label=(locale.t("date")) {
+            @if has_days { div.day-buttons #day-buttons data-part role="group" aria-label=(locale.t("date")) {
                 @for day in days {
                     button name="day" value=(day) formnovalidate aria-pressed=(day == date) { (near(ctx, day, today)) }
                 }
-            }
-            label.field { span { (locale.t("date")) } input type="date" name="date" value=(date) min=(today) required; }
+            } }
+            label.field { span { (locale.t("date")) } input type="date" name="date" value=(date) min=(today.min(date)) required; }
             (more)
             button name="apply" value="yes" formnovalidate { (locale.t("show")) }
         }

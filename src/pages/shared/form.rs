@@ -87,6 +87,45 @@ impl Form {
         }
     }
 
+    /// The values of a query, for a page that shows a form.
+    pub(crate) fn of_query(ctx: &PageContext, query: &str) -> Self {
+        let mut fields: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        for (name, value) in form_urlencoded::parse(query.as_bytes())
+            .into_owned()
+            .take(FIELDS_MAX)
+        {
+            fields.entry(name).or_default().push(value);
+        }
+        Self {
+            context: ctx.context.clone(),
+            path: String::new(),
+            key: String::new(),
+            page: String::new(),
+            decimal_mark: ctx.locale.decimal_mark(),
+            fields,
+        }
+    }
+
+    /// Whether a field was sent, even if empty.
+    pub(crate) fn has(&self, name: &str) -> bool {
+        self.fields.contains_key(name)
+    }
+
+    pub(crate) fn set(&mut self, name: &str, value: impl Into<String>) {
+        self.fields.insert(name.to_owned(), vec![value.into()]);
+    }
+
+    pub(crate) fn add(&mut self, name: &str, value: impl Into<String>) {
+        self.fields
+            .entry(name.to_owned())
+            .or_default()
+            .push(value.into());
+    }
+
+    pub(crate) fn remove(&mut self, name: &str) {
+        self.fields.remove(name);
+    }
+
     /// Returns the path that the form was posted to.
     #[must_use]
     pub fn path(&self) -> &str {

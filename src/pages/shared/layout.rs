@@ -33,6 +33,7 @@ const RENDER_BLOCKING_SCRIPTS: [&str; 2] = ["editor.js", "cluster.js"];
 pub enum NavItem {
     Home,
     Find,
+    Calendar,
     Bookings,
     Profile,
     Admin,
@@ -199,6 +200,11 @@ pub(crate) fn document(locale: &Locale, ctx: Option<&PageContext>, page: &Page) 
                 }
                 link rel="stylesheet" href=(assets::address("mesto.css"));
                 @if page.place == NavItem::Admin { link rel="stylesheet" href=(assets::address("admin.css")); }
+                @if page.scripts.contains(&"calendar.js") {
+                    @for name in ["event-calendar.css", "calendar.css"] { link rel="stylesheet" href=(assets::address(name)); }
+                    script defer src=(assets::address("event-calendar.js")) {}
+                }
+                @if page.scripts.contains(&"display.js") { link rel="stylesheet" href=(assets::address("display.css")); }
                 @if let Some(accent) = branding.accent { link rel="stylesheet" href=(accent_url(accent)); }
                 link rel="icon" href=(logo.as_deref().unwrap_or("/icon.svg")) type=[logo.is_none().then_some("image/svg+xml")];
                 link rel="apple-touch-icon" href=(logo.as_deref().unwrap_or("/apple-touch-icon.png"));
@@ -255,6 +261,7 @@ fn head(locale: &Locale, ctx: Option<&PageContext>, place: NavItem, branding: &B
                     @if let Some(member) = member {
                         (item(NavItem::Home, "/", "nav-home", "home"))
                         (item(NavItem::Find, "/find", "nav-find", "plan"))
+                        (item(NavItem::Calendar, "/calendar", "calendar", "calendar"))
                         (item(NavItem::Bookings, "/bookings", "nav-bookings", "ticket"))
                         (item(NavItem::Profile, "/profile", "nav-profile", "person"))
                         @if member.caller.role != Role::Member {
@@ -352,6 +359,7 @@ pub fn icon(name: &str) -> Markup {
         "check" => "M4.5 12.5l5 5 10-11",
         "cross" => "M6 6l12 12M18 6L6 18",
         "clock" => "M12 21a9 9 0 1 0 0-18 9 9 0 0 0 0 18zM12 7v5.5l3.5 2",
+        "calendar" => "M4 6h16v14H4zM4 10.5h16M8 3.5v4M16 3.5v4",
         "list" => "M4 6h16M4 12h16M4 18h16",
         "grid" => "M4 5h16v14H4zM4 10h16M4 14.5h16M9.5 5v14M15 5v14",
         "monitor" => "M3.5 5h17v11h-17zM8.5 20h7M12 16v4",

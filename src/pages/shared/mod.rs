@@ -7,6 +7,7 @@ pub(crate) mod cookies;
 pub(crate) mod csrf;
 pub(crate) mod date_bar;
 pub mod dates;
+pub(crate) mod day_bar;
 pub(crate) mod empty;
 pub mod errors;
 pub mod form;

@@ -29,11 +29,25 @@ type Undo = (String, Vec<(String, String)>);
 pub(crate) struct Notice {
     text: String,
     undo: Option<Undo>,
+    is_refusal: bool,
 }
 
 impl Notice {
     pub(crate) const fn new(text: String) -> Self {
-        Self { text, undo: None }
+        Self {
+            text,
+            undo: None,
+            is_refusal: false,
+        }
+    }
+
+    /// A message that says why nothing was done.
+    pub(crate) const fn refusal(text: String) -> Self {
+        Self {
+            text,
+            undo: None,
+            is_refusal: true,
+        }
     }
 
     /// Adds the Undo button, which posts these fields to `path`.
@@ -60,7 +74,7 @@ impl Notice {
     pub(crate) fn at(self, ctx: &PageContext, page: &str, anchor: &str) -> Response<Body> {
         let id = BASE64_URL_SAFE_NO_PAD.encode(random::<6>(ctx.service().entropy()));
         let encode = |undo: Option<&Undo>| {
-            let json = serde_json::json!([id, reader(ctx), self.text, undo]);
+            let json = serde_json::json!([id, reader(ctx), self.text, undo, self.is_refusal]);
             BASE64_URL_SAFE_NO_PAD.encode(json.to_string())
         };
         let whole = Some(encode(self.undo.as_ref())).filter(|it| it.len() <= COOKIE_BYTES_MAX);
@@ -76,16 +90,20 @@ impl Notice {
     pub(super) fn of_request(ctx: &PageContext, headers: &HeaderMap, uri: &Uri) -> Option<Self> {
         let wanted = links::parameter(uri.query()?, "done")?;
         let json = BASE64_URL_SAFE_NO_PAD.decode(ctx.sent_cookie(headers, COOKIE)?);
-        let (id, user, text, undo): (String, String, String, Option<Undo>) =
+        let (id, user, text, undo, is_refusal): (String, String, String, Option<Undo>, bool) =
             serde_json::from_slice(&json.ok()?).ok()?;
         let undo = undo.filter(|(path, _)| links::own(path).is_some());
-        (id == wanted && user == reader(ctx)).then_some(Self { text, undo })
+        (id == wanted && user == reader(ctx)).then_some(Self {
+            text,
+            undo,
+            is_refusal,
+        })
     }
 
     pub(super) fn show(&self, ctx: &PageContext) -> Markup {
         let locale = &ctx.locale;
         html! {
-            div.banner.done.toast role="status" {
+            div.banner.done.toast.refusal[self.is_refusal] role=(if self.is_refusal { "alert" } else { "status" }) {
                 strong.user-text { (self.text) }
                 @if let Some((path, fields)) = &self.undo {
                     form method="post" action=(path) data-send {

@@ -6,9 +6,9 @@
 use axum::{Json, extract::RawQuery, http::header, response::IntoResponse};
 use maud::{Markup, html};
 use mesto_api::problem::Problem;
-use mesto_booking::ids::UserId;
+use mesto_booking::{ids::UserId, text::Email};
 use mesto_service::{
-    Failure,
+    Failure, Staff,
     accounts::directory::Suggestion,
     text::{self, PersonSearch},
 };
@@ -86,6 +86,7 @@ async fn find(ctx: &PageContext, typed: &str) -> Result<Vec<Suggestion>, Failure
 }
 
 /// The suggestions for the script. Staff send back an address, and members a name, or an id if several people have that name.
+/// `line` names the person in a list of attendees.
 pub(crate) async fn suggestions(ctx: PageContext, RawQuery(query): RawQuery) -> PageResult {
     ctx.member()?;
     let typed = links::parameter(&query.unwrap_or_default(), "q").unwrap_or_default();
@@ -100,7 +101,12 @@ pub(crate) async fn suggestions(ctx: PageContext, RawQuery(query): RawQuery) -> 
                 person.name.clone()
             }
         };
-        json!({ "id": person.id.to_string(), "name": person.name, "email": email, "value": email.clone().unwrap_or_else(by_name) })
+        let line = if namesakes.len() > 1 {
+            format!("{} ({})", person.name, person.id)
+        } else {
+            person.name.clone()
+        };
+        json!({ "id": person.id.to_string(), "name": person.name, "email": email, "line": line, "value": email.clone().unwrap_or_else(by_name) })
     };
     let body: Vec<_> = people.iter().map(show).collect();
     Ok(([(header::CACHE_CONTROL, "no-store")], Json(body)).into_response())
@@ -139,4 +145,57 @@ pub(crate) async fn resolve_filter(ctx: &PageContext, typed: &str) -> Result<Str
         Err(Failure::Fields(_)) => Ok(typed.to_owned()),
         resolved => resolved,
     }
+}
+
+/// The member whom staff have typed into the picker `name`, to book for in a space.
+pub(crate) async fn booked_for(
+    ctx: &PageContext,
+    staff: &Staff,
+    space: &str,
+    name: &str,
+    typed: &str,
+) -> Result<UserId, Failure> {
+    let address = resolve(ctx, name, typed).await?;
+    match ctx.service().booked_for(staff, space, &address).await {
+        Err(Failure::NotFound("user")) => Err(Failure::field(
+            &format!("/{name}"),
+            "unknown_user",
+            "nobody has this address",
+        )),
+        user => user,
+    }
+}
+
+/// The name and the address of the member whom a line of a list names exactly, if it names one. `pointer` is that of the line.
+/// The address is for the service, as that of [`resolve`].
+pub(crate) async fn member_named(
+    ctx: &PageContext,
+    pointer: &str,
+    line: &str,
+) -> Result<Option<(String, Email)>, Failure> {
+    let caller = ctx.caller().ok_or(Failure::Unauthenticated)?;
+    let with_id = line.strip_suffix(')').and_then(|it| it.rsplit_once(" ("));
+    let with_id =
+        with_id.and_then(|(name, id)| Some((name.to_owned(), id.parse::<UserId>().ok()?)));
+    let (name, id) = match with_id {
+        Some(named) => named,
+        None => {
+            let people = find(ctx, line).await?;
+            match text::named(line, people.iter().map(|it| (it.name.as_str(), it)))[..] {
+                [] => return Ok(None),
+                [person] => (person.name.clone(), person.id),
+                _ => {
+                    return Err(Failure::field(
+                        pointer,
+                        "several_people",
+                        "several people have this name",
+                    ));
+                }
+            }
+        }
+    };
+    Ok(ctx
+        .service()
+        .address_of_suggested(caller, id)?
+        .map(|address| (name, address)))
 }

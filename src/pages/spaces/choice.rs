@@ -37,7 +37,7 @@ pub(crate) enum ViewMode {
     Plan,
     /// As a table, for one time.
     Table,
-    /// Every slot.
+    /// On the calendar, which has an address of its own.
     Timeline,
 }
 

@@ -32,7 +32,7 @@ pub(crate) fn traits(ctx: &PageContext, desk: &Desk) -> Vec<String> {
     known.chain(features(ctx, &desk.features)).collect()
 }
 
-pub(super) fn capacity(locale: &Locale, desk: &Desk) -> Option<String> {
+pub(crate) fn capacity(locale: &Locale, desk: &Desk) -> Option<String> {
     let people = desk.capacity.0?;
     Some(locale.t_with("capacity", &[("count", people.into())]))
 }
@@ -45,6 +45,18 @@ pub(crate) fn refusal_title(locale: &Locale, problem: &Problem, kind: DeskKind) 
         Code::DeskBlocked => locale.t_of("problem-desk-blocked-of-kind", kind, &[]),
         _ => title(locale, problem),
     }
+}
+
+/// The switch between the kinds that a space has, each with the address that `link` gives it.
+pub(crate) fn kind_switch(
+    locale: &Locale,
+    kinds: &[DeskKind],
+    chosen: DeskKind,
+    link: impl Fn(DeskKind) -> String,
+) -> Markup {
+    html! { @if kinds.len() > 1 { nav.tabs.kind-switch aria-label=(locale.t("desk-kind")) {
+        @for kind in kinds { a href=(link(*kind)) aria-current=[(*kind == chosen).then_some("true")] { (locale.t_of("desk-kinds", *kind, &[])) } }
+    } } }
 }
 
 impl View<'_> {

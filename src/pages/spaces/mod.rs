@@ -1,4 +1,4 @@
-//! The desk search page: every desk of a hall for a day and a time, as a floor plan, a table or a timeline.
+//! The desk search page: every desk of a hall for a day and a time, as a floor plan or a table.
 //!
 //! The selection is in the URL, so it can be bookmarked, shared and used without scripts. Parameters that name something
 //! nonexistent are ignored with a notice. With scripts the plan is live: on each change of the space it fetches [`day`] and
@@ -12,7 +12,6 @@ mod kinds;
 pub(crate) mod people;
 mod plan;
 mod table;
-mod timeline;
 mod when;
 
 use std::collections::BTreeSet;
@@ -25,8 +24,8 @@ use axum::{
 use maud::{Markup, html};
 use serde_json::json;
 
-pub(super) use self::choice::{DayParams, DeskState, TimeRange, ViewMode, cell_code};
-pub(super) use self::kinds::{refusal_title, traits};
+pub(super) use self::choice::{DayParams, DeskState, TimeRange, ViewMode, cell_code, free_runs};
+pub(super) use self::kinds::{capacity, kind_switch, refusal_title, traits};
 pub(super) use self::plan::{Drawing, DrawnDesk, draw, draw_names};
 pub(super) use self::when::{SelectedTime, another_desk, when};
 use mesto_booking::{
@@ -39,19 +38,16 @@ use mesto_service::{
     Failure,
     bookings::my_bookings::BookingWithPlace,
     collation::sorted_by_name,
-    spaces::{
-        day::{Cell, Day, WhichDay},
-        schedule::Slot,
-    },
+    spaces::day::{Cell, Day, WhichDay},
 };
 
 use crate::{
     PageError, PageResult,
-    bookings::guests,
     bookings::is_anothers,
+    bookings::sheet::guest_link,
     shared::{
         calls::{Read, all_spaces, read},
-        context::{PageContext, Visitor},
+        context::PageContext,
         dates, i18n,
         layout::{NavItem, Page, icon, redirect},
         links,
@@ -71,31 +67,41 @@ pub(super) struct View<'a> {
 
 /// The first space there is: with one space, which is usual, nobody should have to choose.
 pub(super) async fn choose_space(ctx: PageContext) -> PageResult {
+    choose_space_for(ctx, "", NavItem::Find).await
+}
+
+/// Leads to the page `rest` of a space.
+pub(super) async fn choose_space_for(ctx: PageContext, rest: &str, place: NavItem) -> PageResult {
     let read = all_spaces(&ctx).await?;
     let mut spaces = read.indexed.value;
     spaces.retain(|space| !space.is_archived());
     if let [only] = spaces.as_slice() {
         return Ok(redirect(
-            &format!("/spaces/{}", only.details.slug),
+            &format!("/spaces/{}{rest}", only.details.slug),
             Vec::new(),
         ));
     }
     let locale = &ctx.locale;
+    let title = locale.t(if place == NavItem::Find {
+        "find-title"
+    } else {
+        "calendar"
+    });
     let main = html! {
-        h1 { (locale.t("find-title")) }
+        h1 { (title) }
         @if spaces.is_empty() {
             @if !ctx.is_stranger() { (crate::shared::empty::no_spaces(&ctx)) } @else { (crate::shared::errors::sign_in_hint(&ctx)) }
         }
         ul.spaces {
             @for space in &spaces {
-                li { a.card.link href={ "/spaces/" (space.details.slug) } {
+                li { a.card.link href={ "/spaces/" (space.details.slug) (rest) } {
                     strong { (space.details.name) }
                     span { (locale.city(&space.details.time_zone)) }
                 } }
             }
         }
     };
-    let page = Page::new(locale.t("find-title"), NavItem::Find, main);
+    let page = Page::new(title, place, main);
     Ok(page.at_index(read.indexed.index, read.stale).show(&ctx))
 }
 
@@ -121,11 +127,7 @@ async fn find(ctx: &PageContext, space: &str, query: &str) -> Result<Found, Page
         )
     })
     .await
-    .map_err(|failure| match (failure, &ctx.visitor) {
-        // The space may be private, and the visitor a member whose session cannot be checked at present.
-        (Failure::NotFound(_), Visitor::Unknown(cause)) => cause.clone(),
-        (failure, _) => failure,
-    })?;
+    .map_err(|failure| ctx.unless_unknown(failure))?;
     offer_times(&mut read.indexed.value, &params, moving.as_ref());
     let day = &read.indexed.value;
     let hall = hall_of(day, &params, moving.as_ref());
@@ -166,18 +168,25 @@ pub(super) async fn show(
 ) -> PageResult {
     let found = find(&ctx, &space, query.as_deref().unwrap_or("")).await?;
     let (read, view) = (&found.read, found.view(&ctx));
+    if view.params.shape == ViewMode::Timeline {
+        let params = DayParams {
+            kind: Some(view.kind()),
+            names_shape: false,
+            ..view.params.clone()
+        };
+        return Ok(redirect(
+            &params.link(&format!("{}/calendar", view.path())),
+            Vec::new(),
+        ));
+    }
     let title = format!(
         "{} · {}",
         ctx.locale.t_of("desk-kind-find", view.kind(), &[]),
         view.day.space.details.name
     );
-    let scripts: &[&str] = match view.params.shape {
-        ViewMode::Plan | ViewMode::Table => &["plan.js"],
-        ViewMode::Timeline => &["timeline.js"],
-    };
     let page = Page::new(title, NavItem::Find, view.main(read.indexed.index));
     Ok(page
-        .scripts(scripts)
+        .scripts(&["plan.js"])
         .wide()
         .at_index(read.indexed.index, read.stale)
         .show(&ctx))
@@ -272,37 +281,21 @@ impl<'a> View<'a> {
         hall_of(self.day, self.params, self.moving)
     }
 
-    /// The desks of that hall with their cells. The timeline of rooms has those of every hall.
+    /// The desks of that hall with their cells.
     pub(super) fn desks(&self) -> impl Iterator<Item = (&'a Desk, &'a [Cell])> {
         let hall = self.hall().map(|hall| hall.id);
-        let day = self.day;
-        let all_of = self
-            .params
-            .kind
-            .filter(|it| *it == DeskKind::Room && self.params.shape == ViewMode::Timeline);
-        let here = move |(desk, _): &&(Desk, Vec<Cell>)| {
-            Some(desk.hall) == hall || Some(desk.kind()) == all_of
-        };
-        let desks = day.desks.iter().filter(here);
+        let desks = self
+            .day
+            .desks
+            .iter()
+            .filter(move |(desk, _)| Some(desk.hall) == hall);
         desks.map(|(desk, cells)| (desk, cells.as_slice()))
     }
 
-    /// The slots that are shown one by one: those of the date, and on the timeline those of the next day if the time reaches it.
-    pub(super) fn shown_slots(&self) -> &'a [Slot] {
-        let day = self.day;
-        match day.ends.iter().rfind(|end| end.day == 1) {
-            Some(last) if self.params.shape == ViewMode::Timeline => {
-                let is_shown = |slot: &Slot| slot.interval.starts() < last.at;
-                &day.slots[..day.slots.partition_point(is_shown)]
-            }
-            _ => &day.slots[..day.slots_of_date],
-        }
-    }
-
-    /// The positions of the shown slots that have a zone's slot length.
+    /// The positions of the date's slots that have a zone's slot length.
     pub(super) fn columns(&self, zone: Option<ZoneId>) -> &'a [usize] {
-        let (columns, shown) = (self.day.grids.columns(zone), self.shown_slots().len());
-        &columns[..columns.partition_point(|at| *at < shown)]
+        let columns = self.day.grids.columns(zone);
+        &columns[..columns.partition_point(|at| *at < self.day.slots_of_date)]
     }
 
     /// A desk's cells in its shown slots, a letter each.
@@ -510,12 +503,11 @@ impl<'a> View<'a> {
                     }
                     @if self.hall().is_some_and(|hall| self.day.halls_outside_plan.contains(&hall.id)) { p.alert { (locale.t("hall-outside-plan")) } }
                     @match self.params.shape {
-                        ViewMode::Plan => (plan::show(self)),
+                        ViewMode::Plan | ViewMode::Timeline => (plan::show(self)),
                         ViewMode::Table => (table::show(self)),
-                        ViewMode::Timeline => (timeline::show(self)),
                     }
                     (self.other_actions())
-                    p.links { (guests::link(self.ctx, &self.day.space, None, self.chosen)) }
+                    p.links { (guest_link(self.ctx, &self.day.space, None, self.chosen)) }
                 }
             }
         }

@@ -4,7 +4,7 @@
 //! top, the viewer's own has a tick, a blocked desk is crossed out, and a partly free desk has a clock. Each desk also gives
 //! its state as text. Without scripts, an available desk is a link to the page that books it.
 //!
-//! Coordinates are the plan's own. The plan is fitted to the screen; "Zoom in" draws it large enough to read, and it scrolls.
+//! Coordinates are the plan's own. The plan is drawn large enough to read, and scrolls; without "Zoom in" it is fitted to the screen.
 
 use maud::{Markup, html};
 use mesto_booking::{
@@ -25,6 +25,8 @@ use crate::{
 const MARGIN: i32 = 24;
 /// Pixels of a plan unit on the smallest screen: a desk is then 24 pixels deep, and its label can be read.
 const LEAST_SCALE: f64 = 0.42;
+/// The size of the smallest text, in plan units at a desk of the usual size.
+const LABEL_UNITS: f64 = 27.0;
 /// The width and height in pixels up to which a readable plan fits a desktop screen without zoom.
 const FITS_PX: (i32, i32) = (800, 520);
 
@@ -94,7 +96,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
         return html! {};
     };
     // The names of the slots, for the space and for each zone with another slot length.
-    let (grids, slots) = (&view.day.grids, view.shown_slots());
+    let (grids, slots) = (&view.day.grids, &view.day.slots[..view.day.slots_of_date]);
     let zones = hall.zones.iter().map(|zone| Some(zone.id));
     let zones = zones.filter(|zone| grids.slot_minutes(*zone) != grids.slot_minutes(None));
     let names = zones.chain([None]).map(|zone| {
@@ -113,7 +115,7 @@ pub(super) fn show(view: &View<'_>) -> Markup {
         div.plan-and-desk {
             div.plan-frame.large[width > FITS_PX.0 || height > FITS_PX.1] {
                 div.plan #plan data-zoom data-slots=(names.to_string()) { (draw(&drawing)) }
-                label.check.zoom { input #zoom type="checkbox"; span { (locale.t("plan-zoom")) } }
+                label.check.zoom { input #zoom type="checkbox" checked; span { (locale.t("plan-zoom")) } }
             }
             aside.desk-card #desk aria-label=(locale.t("desk-card")) {
                 div #desk-none {
@@ -216,7 +218,12 @@ pub(crate) fn draw_names(drawing: &Drawing<'_>) -> Markup {
     draw_with(drawing, |spot, scale| {
         let (left, top, right, bottom) = footprint(spot.desk, scale);
         let (width, height) = (right - left, bottom - top);
-        let size = (width / 4.6).min(height / 2.6).min(48.0).round();
+        // At the size at which the plan is readable, that is at least 11 pixels.
+        let size = (width / 4.6)
+            .min(height / 2.6)
+            .min(48.0)
+            .max(LABEL_UNITS * scale.max(0.3))
+            .ceil();
         let [x, y] = [f64::midpoint(left, right), f64::midpoint(top, bottom)].map(f64::round);
         html! {
             g class={ "box " (spot.state.name()) @if spot.dim { " dim" } } data-desk=(spot.desk.id) transform={ "translate(" (x) " " (y) ")" } font-size=(size) {

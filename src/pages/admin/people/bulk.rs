@@ -44,6 +44,7 @@ pub(super) fn bar(ctx: &PageContext, plans: &[MembershipPlan]) -> Markup {
                     (new_terms::choice(ctx, None))
                 }
             }
+            button.small name="invite" value="yes" { (locale.t("people-invite-selected")) }
             button.small name="status" value="active" { (locale.t("user-admit")) }
             details {
                 summary.grave { (locale.t("user-bar")) "…" }
@@ -133,6 +134,23 @@ fn undo_plans(before: &[User], is_postponed: bool) -> Vec<(&'static str, String)
 pub(crate) async fn change(admin_ctx: AdminContext, form: Form) -> PageResult {
     let AdminContext { ctx, admin, caller } = &admin_ctx;
     let (service, locale) = (ctx.service(), &ctx.locale);
+    if form.has("invite") {
+        let users = Vec::from_iter(
+            ids(form.all("users"))
+                .into_iter()
+                .take(PAGE)
+                .filter_map(|it| it.parse().ok()),
+        );
+        let keyed = form.write();
+        let count = write(|| service.invite_members(admin, &keyed, &users))
+            .await
+            .0;
+        let count = count.map_err(|failure| PageError::of_form(failure, ctx, &form))?;
+        return Ok(
+            Notice::new(locale.t_with("people-invited", &[("count", count.into())]))
+                .back(ctx, PATH, ""),
+        );
+    }
     let wanted = changes(&form);
     if wanted.len() > PAGE {
         return Err(Failure::field("/users", "too_many", format!("select at most {PAGE}")).into());

@@ -101,6 +101,8 @@ async fn shown(
     Ok(page.status(status).show(ctx))
 }
 
+const USUAL_CAPACITY: u16 = 4;
+
 fn rooms_in(desks: &[Desk]) -> usize {
     let rooms = desks.iter().filter(|desk| desk.kind() == DeskKind::Room);
     rooms.count()
@@ -189,6 +191,7 @@ fn new_form(ctx: &PageContext, whole: &WholeSpace, sent: Sent<'_>) -> Markup {
                 (field("desk_count", "setup-hall-desks", "number", String::new(), None))
                 (field("room_count", "setup-hall-rooms", "number", String::new(), None))
             }
+            (field("room_capacity", "setup-room-capacity", "number", USUAL_CAPACITY.to_string(), None))
             (field("prefix", "setup-hall-prefix", "text", free_prefix(whole), Some("setup-hall-prefix-hint")))
             label.field { span { (locale.t("setup-hall-image")) } input type="file" name="image" accept=(IMAGE_TYPES) aria-describedby="about-image"; }
             p.hint #about-image { (locale.t("setup-image-hint")) }
@@ -208,6 +211,12 @@ fn rows_of(
     let most = u16::try_from(MAX_DESKS_PER_HALL).expect("a hall has a few hundred desks");
     let desks = number(form, "desk_count", 0..=most, &mut wrong).unwrap_or(0);
     let rooms = number(form, "room_count", 0..=most - desks, &mut wrong).unwrap_or(0);
+    let capacity = number(
+        form,
+        "room_capacity",
+        1..=mesto_booking::spaces::desk_kind::MAX_CAPACITY,
+        &mut wrong,
+    );
     if desks + rooms == 0 && wrong.is_empty() {
         wrong.push(
             text::Expected::Number(1, most.into())
@@ -243,7 +252,7 @@ fn rows_of(
         label,
         zone: None,
         kind: Some(kind),
-        capacity: None,
+        capacity: capacity.filter(|_| kind == DeskKind::Room),
         features: Vec::new(),
         at: None,
         is_active: None,

@@ -137,7 +137,7 @@ impl Progress {
 }
 
 /// A step's number, or a tick if it is done.
-fn badge(ctx: &PageContext, number: usize, is_done: bool) -> Markup {
+fn badge(ctx: &PageContext, number: impl maud::Render, is_done: bool) -> Markup {
     html! {
         span.badge.ticked[is_done] {
             @if is_done { (icon("check")) span.vh { (ctx.locale.t("setup-step-done")) } } @else { (number) }
@@ -197,6 +197,11 @@ pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery)
         "" => "/find".to_owned(),
         slug => format!("/spaces/{}", links::encoded(slug)),
     };
+    let mail_item = html! { li { a href=(mail::PATH) {
+        (badge(ctx, "@", ctx.service().has_mail_server()))
+        span { strong { (locale.t("mail-set-up")) } span.fine { (locale.t("mail-summary")) } }
+        (icon("right"))
+    } } };
     let main = html! {
         div.guide {
             h1 { (locale.t(title)) }
@@ -206,21 +211,18 @@ pub(crate) async fn overview(admin_ctx: AdminContext, RawQuery(query): RawQuery)
                 @if let Some(next) = next { a.button.main[!is_ready] href=(next.link(&space)) { (locale.t(start)) } }
                 a.button href="/admin/spaces" { (locale.t("setup-leave")) }
             }
-            ol.checklist { @for (step, number) in Step::ALL.into_iter().zip(1..) { li {
-                @let (_, title, summary) = step.names();
-                a href=(step.link(&space)) {
-                    (badge(ctx, number, progress.is_done(step)))
-                    span { strong { (locale.t(title)) } span.fine { (locale.t(summary)) } }
-                    (icon("right"))
+            ol.checklist { @for (step, number) in Step::ALL.into_iter().zip(1..) {
+                // Not a step: an operator may have done it, and its page is also the one for later changes. Invitations need it.
+                @if step == Step::Members { (mail_item) }
+                li {
+                    @let (_, title, summary) = step.names();
+                    a href=(step.link(&space)) {
+                        (badge(ctx, number, progress.is_done(step)))
+                        span { strong { (locale.t(title)) } span.fine { (locale.t(summary)) } }
+                        (icon("right"))
+                    }
                 }
             } }
-                // Not a step: an operator may have done it, and its page is also the one for later changes.
-                li { a href=(mail::PATH) {
-                    (badge(ctx, Step::ALL.len() + 1, ctx.service().has_mail_server()))
-                    span { strong { (locale.t("mail-set-up")) } span.fine { (locale.t("mail-summary")) } }
-                    (icon("right"))
-                } }
-            }
             @if is_ready {
                 h2 { (locale.t("setup-further")) }
                 div.cards.spaces { @for (path, title, why) in FURTHER {

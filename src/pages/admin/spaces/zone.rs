@@ -4,7 +4,11 @@ use crate::admin::meetings::questions;
 use axum::extract::{Path, RawQuery};
 use maud::html;
 use mesto_api::problem::Problem;
-use mesto_api::{meetings::wire::question::parse_questions, wire::Fields};
+use mesto_api::{
+    meetings::wire::question::parse_questions,
+    spaces::wire::{parse_hours, show_hours},
+    wire::Fields,
+};
 use mesto_booking::{
     format::Added,
     spaces::layout::{CheckIn, MAX_NOTICE_MINUTES, MAX_SLOT_MINUTES, MIN_SLOT_MINUTES, ZoneRules},
@@ -19,7 +23,7 @@ use crate::{
         editor::forms::draft_of,
         editor_tools::slot_options,
         form_problem,
-        inputs::{Draft, error_summary, number, require_valid},
+        inputs::{DAYS, Draft, FormField, error_summary, number, require_valid},
         layout::{Section, page, success_banner},
     },
     shared::{
@@ -33,6 +37,8 @@ use crate::{
 const OFF: &str = "off";
 
 const OWN_QUESTIONS: &str = "own_questions";
+/// The choice between the space's opening hours, which is blank, and the zone's own.
+const OWN_HOURS: &str = "own_hours";
 
 type Names = (String, String, String);
 
@@ -142,6 +148,14 @@ async fn shown(
                     (draft.choice(&rule.field(), &rule.label(locale), options, &now))
                 }
             }
+            fieldset.own-hours { legend { h3 { (locale.t("space-hours")) } }
+                (draft.choice(OWN_HOURS, &locale.t("space-hours"), [(String::new(), locale.t("zone-hours-of-space")), ("yes".to_owned(), locale.t("zone-hours-own"))], if own.opening_hours.is_some() { "yes" } else { "" }))
+                div.columns.hours { @let hours = show_hours(&here.opening_hours); @for (number, day) in DAYS.iter().enumerate() {
+                    @let (name, now) = (format!("opening_hours/{day}"), super::show_hours(hours.get(*day)));
+                    (FormField { name: &name, label: locale.t(&format!("weekday-{}", number + 1)), kind: "text", value: draft.value(&name, &now), hint: draft.clash(&name, &now, &now), required: false }.show(ctx, sent.map(|(_, problem)| problem)))
+                    (draft.shown(&name, [now.as_str()]))
+                } }
+            }
             (questions::fields(ctx, own.own_questions().map_or(&[], Vec::as_slice), sent, &own_questions))
             button.main { (locale.t("save")) }
         }
@@ -169,6 +183,13 @@ fn apply(form: &Form, rules: &mut ZoneRules, space: Option<CheckIn>) -> Result<(
     rules.book_running_slot = Added(switch(RUNNING_SLOT));
     (rules.approval, rules.public_requests) =
         (Added(switch(APPROVAL)), Added(switch(PUBLIC_REQUESTS)));
+    if form.has(OWN_HOURS) {
+        let mut fields = Fields::new();
+        let own = form
+            .optional(OWN_HOURS)
+            .and_then(|_| parse_hours(&mut fields, "/opening_hours", &super::hours_of(form)));
+        rules.opening_hours = fields.finish(Some(own))?;
+    }
     if let Some(typed) = questions::of_form(form) {
         let mut fields = Fields::new();
         let own = parse_questions(&mut fields, "/rules/questions", &typed);

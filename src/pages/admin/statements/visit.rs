@@ -14,7 +14,6 @@ use crate::{
     PageResult,
     admin::{
         blocks::place,
-        book_for::picked,
         context::StaffContext,
         form_problem,
         inputs::{FormField, choice, error_summary},
@@ -22,7 +21,7 @@ use crate::{
         today,
         undo::{self, Action},
     },
-    bookings::guests::info_of,
+    bookings::sheet::info_of,
     shared::{
         calls::{read, write},
         form::Form,
@@ -161,7 +160,16 @@ pub(crate) async fn record(
         let has_guest = form.optional(GUEST_NAME).is_some();
         let user = match form.optional("user") {
             None if has_guest => ctx.service().no_host(),
-            _ => Some(picked(&staff_ctx, &space, &form, "user").await?),
+            _ => Some(
+                crate::shared::picker::booked_for(
+                    &staff_ctx.ctx,
+                    &staff_ctx.staff,
+                    &space,
+                    "user",
+                    &form.text("user"),
+                )
+                .await?,
+            ),
         };
         let desk = form
             .text("desk")

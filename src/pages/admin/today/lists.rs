@@ -15,6 +15,7 @@ use crate::admin::{
 /// The most rows of a list that waits for the front desk, and of any other, until it is shown whole.
 const DUE_ROWS: usize = 30;
 const OTHER_ROWS: usize = 10;
+const ON_THE_WAY_MS: u64 = 15 * mesto_booking::instant::MINUTE_MS;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::admin) enum Group {
@@ -42,8 +43,19 @@ impl Group {
             .any(|it| it.shown.details.booking.checked_in_at.is_some());
         today.bookings.iter().map(move |listed| {
             let booking = &listed.shown.details.booking;
-            let is_overdue = booking.interval.starts() < today.now
-                && (uses_check_in || booking.check_in.is_some());
+            // Somebody who has booked a running slot is not late for it at once.
+            let expected = booking.interval.starts().max(
+                booking
+                    .created_at
+                    .plus_ms(ON_THE_WAY_MS)
+                    .min(booking.interval.ends()),
+            );
+            let expected = if booking.created_at < booking.interval.starts() {
+                booking.interval.starts()
+            } else {
+                expected
+            };
+            let is_overdue = expected < today.now && (uses_check_in || booking.check_in.is_some());
             match Attendance::of(booking, today.now) {
                 Attendance::Expected if is_overdue => (Self::Late, listed),
                 attendance => (Self::Of(attendance), listed),

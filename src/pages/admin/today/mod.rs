@@ -36,7 +36,7 @@ use super::{
 };
 use crate::{
     PageError, PageResult,
-    bookings::guests,
+    bookings::sheet::guest_link,
     shared::{
         calls::{Read, read, write},
         context::PageContext,
@@ -188,6 +188,9 @@ async fn whole_page(
     params.space = slug.to_owned();
     let Read { indexed, stale } = read_screen(staff_ctx, params).await?;
     let (screen, today) = (&indexed.value, &indexed.value.today);
+    let requests = super::meetings::requests::pending(ctx, &staff_ctx.staff)
+        .await?
+        .len();
     let title = date_bar::near(ctx, today.date, today.today);
     let main = html! {
         div.find.today data-space=(slug) data-index=(indexed.index) data-path=(PATH) {
@@ -195,13 +198,14 @@ async fn whole_page(
                 h1 { (title) " " small { (space.details.name) ", " (locale.date(today.date)) } }
                 (space_tabs(ctx, &spaces, space.id, |slug| links::with_query(PATH, [("space", slug.to_owned())])))
                 p.links {
+                    @if requests > 0 { a.tag.partly #today-requests href=(super::meetings::requests::PATH) { (locale.t("requests")) ": " (requests) } }
                     a href=(screen.book_url(None)) { (locale.t("book-for")) }
-                    (guests::link(ctx, space, None, None))
+                    (guest_link(ctx, space, None, None))
                     (crate::meetings::visitors::link(ctx, space))
                 }
             }
             (ignored.show(locale))
-            div.today-bar { (screen.search_form()) (screen.days()) }
+            div.today-bar { (screen.search_form()) (screen.days()) (screen.date_form()) }
             @if today.halls.is_empty() { (empty::no_desks(ctx, slug)) }
             @else if today.date == today.today { (walk_in::form(screen, sent)) }
             div #today-live { (screen.live()) }
@@ -297,6 +301,15 @@ impl Screen<'_> {
                 a href=(on(*date, 1)) aria-label=(ctx.locale.t("day-after")) { (icon("right")) }
             }
         }
+    }
+
+    fn date_form(&self) -> Markup {
+        let locale = &self.ctx.locale;
+        html! { form.today-date method="get" action=(PATH) {
+            input type="hidden" name="space" value=(self.params.space);
+            input type="date" name="date" value=(self.today.date) aria-label=(locale.t("date")) required;
+            button.small { (locale.t("show")) }
+        } }
     }
 
     fn live(&self) -> Markup {

@@ -11,13 +11,12 @@ use super::{PATH, Params, Screen, whole_page};
 use crate::{
     PageResult,
     admin::{
-        book_for::picked,
         context::StaffContext,
         form_problem,
         inputs::{choice, error_summary},
         undo::{self, Action},
     },
-    bookings::guests::{guest_inputs, info_of},
+    bookings::sheet::{guest_inputs, info_of},
     shared::{calls::write, form::Form, links, picker::Picker},
 };
 
@@ -30,13 +29,13 @@ pub(super) fn form(screen: &Screen<'_>, sent: Option<(&Form, &Problem)>) -> Mark
     let problem = sent.map(|(_, problem)| problem);
     let value = |name: &str| sent.map(|(form, _)| form.text(name)).unwrap_or_default();
     html! {
-        form.card #walk-in method="post" action=(PATH) data-keep-place aria-labelledby="walk-in-title" {
+        form.card #walk-in method="post" action=(PATH) aria-labelledby="walk-in-title" {
             h2.vh #walk-in-title { (locale.t("walk-in")) }
             (ctx.hidden_fields())
             input type="hidden" name="space" value=(screen.today.space.details.slug);
             (error_summary(ctx, problem))
             div.walk-in {
-                (guest_inputs(ctx, &value, problem))
+                (guest_inputs(ctx, &value, true, problem))
                 (Picker { name: "host", label: locale.t("walk-in-host"), value: &value("host"), required: false }.show(ctx, problem))
                 div #walk-in-places { (places(screen, &value)) }
             }
@@ -112,7 +111,16 @@ pub(crate) async fn seat_walk_in(staff_ctx: StaffContext, form: Form) -> PageRes
         };
         let (mut wanted, keyed) = (request.parse()?, form.write());
         wanted.user = match form.optional("host") {
-            Some(_) => Some(picked(&staff_ctx, &space, &form, "host").await?),
+            Some(_) => Some(
+                crate::shared::picker::booked_for(
+                    &staff_ctx.ctx,
+                    &staff_ctx.staff,
+                    &space,
+                    "host",
+                    &form.text("host"),
+                )
+                .await?,
+            ),
             None => ctx.service().no_host(),
         };
         write(|| {

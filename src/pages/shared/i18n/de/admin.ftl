@@ -158,7 +158,6 @@ cancel-reason = Grund (optional)
 cancel-reason-hint = Das Mitglied sieht ihn bei der Buchung und in der E-Mail. Bis zu 280 Zeichen.
 cancel-confirm = Buchung stornieren
 book-for = Für ein Mitglied buchen
-book-for-do = Buchen
 who = Mitglied
 order = Sortieren nach
 order-start = Beginn

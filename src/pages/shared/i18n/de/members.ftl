@@ -113,7 +113,7 @@ halls = Bereiche
 shapes = Ansicht
 shape-plan = Grundriss
 shape-table = Liste
-shape-timeline = Zeitleiste
+shape-timeline = Kalender
 day-before = Vorheriger Tag
 day-after = Nächster Tag
 plan-label = Grundriss von { $hall }
@@ -156,19 +156,10 @@ shut-title = An diesem Tag geschlossen
 shut-why = Der Standort ist geschlossen.
 shut-because = Der Standort ist geschlossen: { $reason }.
 shut-next = Zum nächsten Öffnungstag
-timeline-how = { $kind ->
-    [room] Klicken oder ziehen Sie, um eine Zeit für einen Raum zu wählen.
-    [parking] Klicken oder ziehen Sie, um eine Zeit für einen Parkplatz zu wählen.
-   *[desk] Klicken oder ziehen Sie, um eine Zeit für einen Arbeitsplatz zu wählen.
-}
 timeline-more = { $count ->
     [one] { $count } weiterer Platz wird nicht angezeigt. Filtern Sie nach Zone oder Ausstattung.
    *[other] { $count } weitere Plätze werden nicht angezeigt. Filtern Sie nach Zone oder Ausstattung.
 }
-picked-none = Wählen Sie mindestens ein freies Zeitfenster.
-picked-two-desks = Sie haben Zeitfenster an verschiedenen Plätzen gewählt. Wählen Sie nur in einer Zeile.
-picked-gap = Ihre Auswahl hat eine Lücke. Wählen Sie aufeinanderfolgende Zeitfenster oder buchen Sie getrennt.
-picked-title = Prüfen Sie Ihre Auswahl
 go-on = Weiter
 feature-monitor = Monitor
 feature-standing = Stehtisch
@@ -218,8 +209,6 @@ another-desk = { $kind ->
 alternatives = Zu dieser Zeit in der Nähe frei
 title = Titel
 title-optional = Titel (optional)
-title-add = Titel hinzufügen
-title-change = Titel ändern
 done-titled = Titel gespeichert
 guest = Gast
 host = Gastgeber
@@ -236,7 +225,10 @@ move-here = Hierher umbuchen
 extend-to = Bis { $time } verlängern
 leave-at = Um { $time } gehen
 end-at = Um { $time } beenden
-change-desk = Platz oder Ende ändern
+change-desk = { $kind ->
+        [room] Raum oder Ende ändern
+       *[other] Platz oder Ende ändern
+    }
 moving-banner = Sie ändern Ihre Buchung: { $desk }, { $when }. Sie bleibt bestehen, bis die Änderung bestätigt ist.
 moving-banner-of-guest = Sie ändern die Buchung eines Mitglieds: { $desk }, { $when }. Sie bleibt bestehen, bis die Änderung bestätigt ist.
 moving-leave = Buchung beibehalten
@@ -343,9 +335,7 @@ done-group-cancelled = Gruppenbuchung storniert
 ## Recurring bookings
 series = Serienbuchung
 series-title = Buchung wiederholen
-series-first = Beginnt am { $date }.
 series-every = Wiederholung
-series-desk = Arbeitsplatz
 series-every-week = Jede Woche
 series-every-fortnight = Alle 2 Wochen
 series-every-day = An jedem Öffnungstag
@@ -798,7 +788,6 @@ series-total = Bis zu { $count ->
        *[other] { $count } Buchungen
     } mit { $time } insgesamt.
 series-left = In dem Monat sind noch höchstens { $time } buchbar, auch über das Kontingent hinaus.
-series-recount = Summe aktualisieren
 
 ## Terms, and changes that others make
 

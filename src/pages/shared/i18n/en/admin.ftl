@@ -158,7 +158,6 @@ cancel-reason = Reason (optional)
 cancel-reason-hint = The member sees it with the booking and in the email. Up to 280 characters.
 cancel-confirm = Cancel booking
 book-for = Book for a member
-book-for-do = Book
 who = Member
 order = Sort by
 order-start = Start time

@@ -113,7 +113,7 @@ halls = Halls
 shapes = View
 shape-plan = Floor plan
 shape-table = List
-shape-timeline = Timeline
+shape-timeline = Calendar
 day-before = Previous day
 day-after = Next day
 plan-label = Floor plan of { $hall }
@@ -156,19 +156,10 @@ shut-title = Closed on this date
 shut-why = The space is closed.
 shut-because = The space is closed: { $reason }.
 shut-next = Go to next open day
-timeline-how = { $kind ->
-    [room] Click or drag to select a time at one room.
-    [parking] Click or drag to select a time at one parking space.
-   *[desk] Click or drag to select a time at one desk.
-}
 timeline-more = { $count ->
     [one] 1 more desk is not shown. Filter by zone or amenity.
    *[other] { $count } more desks are not shown. Filter by zone or amenity.
 }
-picked-none = Select at least one available slot.
-picked-two-desks = You selected slots at different desks. Select slots in one row only.
-picked-gap = Your selection has a gap. Select consecutive slots, or make separate bookings.
-picked-title = Check your selection
 go-on = Continue
 feature-monitor = Monitor
 feature-standing = Standing desk
@@ -218,8 +209,6 @@ another-desk = { $kind ->
 alternatives = Available nearby at this time
 title = Title
 title-optional = Title (optional)
-title-add = Add a title
-title-change = Change the title
 done-titled = Title saved
 guest = Guest
 host = Host
@@ -236,7 +225,10 @@ move-here = Move here
 extend-to = Extend to { $time }
 leave-at = Leave at { $time }
 end-at = End at { $time }
-change-desk = Change desk or end time
+change-desk = { $kind ->
+        [room] Change room or end time
+       *[other] Change desk or end time
+    }
 moving-banner = You're changing your booking: { $desk }, { $when }. You keep it until the change is confirmed.
 moving-banner-of-guest = You're changing a member's booking: { $desk }, { $when }. They keep it until the change is confirmed.
 moving-leave = Keep current booking
@@ -343,9 +335,7 @@ done-group-cancelled = Group booking cancelled
 ## Recurring bookings
 series = Recurring booking
 series-title = Repeat booking
-series-first = Starts on { $date }.
 series-every = Repeat
-series-desk = Desk
 series-every-week = Every week
 series-every-fortnight = Every 2 weeks
 series-every-day = Every day the space is open
@@ -804,7 +794,6 @@ series-total = Up to { $count ->
        *[other] { $count } bookings
     }, { $time } in all.
 series-left = You can book at most { $time } more in that month, including any overage.
-series-recount = Update the total
 
 ## Terms, and changes that others make
 

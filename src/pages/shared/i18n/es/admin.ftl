@@ -158,7 +158,6 @@ cancel-reason = Motivo (opcional)
 cancel-reason-hint = El miembro lo verá en la reserva y en el correo. Hasta 280 caracteres.
 cancel-confirm = Cancelar reserva
 book-for = Reservar para un miembro
-book-for-do = Reservar
 who = Miembro
 order = Ordenar por
 order-start = Hora de inicio

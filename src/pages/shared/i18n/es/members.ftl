@@ -113,7 +113,7 @@ halls = Salas
 shapes = Vista
 shape-plan = Plano
 shape-table = Lista
-shape-timeline = Horario
+shape-timeline = Calendario
 day-before = Día anterior
 day-after = Día siguiente
 plan-label = Plano de { $hall }
@@ -156,19 +156,10 @@ shut-title = Cerrado en esta fecha
 shut-why = El espacio está cerrado.
 shut-because = El espacio está cerrado: { $reason }.
 shut-next = Ir al próximo día de apertura
-timeline-how = { $kind ->
-    [room] Haga clic o arrastre para elegir un horario en una sala de reuniones.
-    [parking] Haga clic o arrastre para elegir un horario en una plaza.
-   *[desk] Haga clic o arrastre para elegir un horario en un puesto.
-}
 timeline-more = { $count ->
     [one] Hay { $count } puesto más que no se muestra. Filtre por zona o equipamiento.
    *[other] Hay { $count } puestos más que no se muestran. Filtre por zona o equipamiento.
 }
-picked-none = Seleccione al menos una franja libre.
-picked-two-desks = Ha seleccionado franjas de distintos puestos. Seleccione franjas de una sola fila.
-picked-gap = Su selección tiene un hueco. Seleccione franjas consecutivas o haga reservas por separado.
-picked-title = Revise su selección
 go-on = Continuar
 feature-monitor = Monitor
 feature-standing = Mesa elevable
@@ -218,8 +209,6 @@ another-desk = { $kind ->
 alternatives = Libres cerca a esta hora
 title = Título
 title-optional = Título (opcional)
-title-add = Añadir un título
-title-change = Cambiar el título
 done-titled = Título guardado
 guest = Invitado
 host = Anfitrión
@@ -236,7 +225,10 @@ move-here = Cambiar aquí
 extend-to = Ampliar hasta las { $time }
 leave-at = Salir a las { $time }
 end-at = Terminar a las { $time }
-change-desk = Cambiar puesto u hora de fin
+change-desk = { $kind ->
+        [room] Cambiar sala u hora de fin
+       *[other] Cambiar puesto u hora de fin
+    }
 moving-banner = Está cambiando su reserva: { $desk }, { $when }. La conserva hasta que se confirme el cambio.
 moving-banner-of-guest = Está cambiando la reserva de un miembro: { $desk }, { $when }. Se conserva hasta que se confirme el cambio.
 moving-leave = Mantener la reserva actual
@@ -343,9 +335,7 @@ done-group-cancelled = Reserva de grupo cancelada
 ## Recurring bookings
 series = Reserva periódica
 series-title = Repetir reserva
-series-first = Empieza el { $date }.
 series-every = Repetir
-series-desk = Puesto
 series-every-week = Cada semana
 series-every-fortnight = Cada 2 semanas
 series-every-day = Todos los días de apertura
@@ -798,7 +788,6 @@ series-total = Hasta { $count ->
        *[other] { $count } reservas
     }, { $time } en total.
 series-left = Ese mes se pueden reservar como máximo { $time } más, incluido el exceso.
-series-recount = Actualizar el total
 
 ## Terms, and changes that others make
 

@@ -158,7 +158,6 @@ cancel-reason = Motif (facultatif)
 cancel-reason-hint = Le membre le voit avec la réservation et dans l’e-mail. 280 caractères au plus.
 cancel-confirm = Annuler la réservation
 book-for = Réserver pour un membre
-book-for-do = Réserver
 who = Membre
 order = Trier par
 order-start = Heure de début

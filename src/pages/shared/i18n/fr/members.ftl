@@ -113,7 +113,7 @@ halls = Salles
 shapes = Affichage
 shape-plan = Plan
 shape-table = Liste
-shape-timeline = Planning
+shape-timeline = Calendrier
 day-before = Jour précédent
 day-after = Jour suivant
 plan-label = Plan de la salle { $hall }
@@ -156,19 +156,10 @@ shut-title = Fermé à cette date
 shut-why = L’espace est fermé.
 shut-because = L’espace est fermé : { $reason }.
 shut-next = Prochain jour d’ouverture
-timeline-how = { $kind ->
-    [room] Cliquez ou faites glisser pour choisir un horaire dans une salle de réunion.
-    [parking] Cliquez ou faites glisser pour choisir un horaire sur une place.
-   *[desk] Cliquez ou faites glisser pour choisir un horaire sur un poste.
-}
 timeline-more = { $count ->
     [one] { $count } autre poste n’est pas affiché. Filtrez par zone ou par équipement.
    *[other] { $count } autres postes ne sont pas affichés. Filtrez par zone ou par équipement.
 }
-picked-none = Sélectionnez au moins un créneau libre.
-picked-two-desks = Vous avez sélectionné des créneaux sur plusieurs postes. Restez sur une seule ligne.
-picked-gap = Votre sélection est discontinue. Choisissez des créneaux consécutifs ou faites plusieurs réservations.
-picked-title = Vérifiez votre sélection
 go-on = Continuer
 feature-monitor = Écran
 feature-standing = Bureau debout
@@ -218,8 +209,6 @@ another-desk = { $kind ->
 alternatives = Libres à proximité à cet horaire
 title = Titre
 title-optional = Titre (facultatif)
-title-add = Ajouter un titre
-title-change = Modifier le titre
 done-titled = Titre enregistré
 guest = Invité
 host = Hôte
@@ -236,7 +225,10 @@ move-here = Déplacer ici
 extend-to = Prolonger jusqu’à { $time }
 leave-at = Partir à { $time }
 end-at = Terminer à { $time }
-change-desk = Changer de poste ou d’heure de fin
+change-desk = { $kind ->
+        [room] Changer de salle ou d’heure de fin
+       *[other] Changer de poste ou d’heure de fin
+    }
 moving-banner = Vous modifiez votre réservation : { $desk }, { $when }. Vous la gardez tant que la modification n’est pas confirmée.
 moving-banner-of-guest = Vous modifiez la réservation d’un membre : { $desk }, { $when }. Elle est conservée tant que la modification n’est pas confirmée.
 moving-leave = Garder la réservation actuelle
@@ -343,9 +335,7 @@ done-group-cancelled = Réservation de groupe annulée
 ## Recurring bookings
 series = Réservation récurrente
 series-title = Répéter la réservation
-series-first = Commence le { $date }.
 series-every = Répétition
-series-desk = Poste
 series-every-week = Chaque semaine
 series-every-fortnight = Toutes les 2 semaines
 series-every-day = Chaque jour d’ouverture
@@ -801,7 +791,6 @@ series-total = Jusqu’à { $count ->
        *[other] { $count } réservations
     }, { $time } au total.
 series-left = Vous pouvez encore réserver au plus { $time } ce mois-là, dépassement compris.
-series-recount = Actualiser le total
 
 ## Terms, and changes that others make
 

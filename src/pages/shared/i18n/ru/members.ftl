@@ -123,7 +123,7 @@ halls = Залы
 shapes = Вид
 shape-plan = План
 shape-table = Список
-shape-timeline = По часам
+shape-timeline = Календарь
 day-before = Предыдущий день
 day-after = Следующий день
 plan-label = План: { $hall }
@@ -167,20 +167,11 @@ shut-title = В этот день закрыто
 shut-why = В это время коворкинг не работает.
 shut-because = Коворкинг закрыт: { $reason }.
 shut-next = К ближайшему рабочему дню
-timeline-how = { $kind ->
-    [room] Выберите время у одной переговорной: нажмите на слоты или проведите по ним.
-    [parking] Выберите время у одного места: нажмите на слоты или проведите по ним.
-   *[desk] Выберите время у одного стола: нажмите на слоты или проведите по ним.
-}
 timeline-more = { $count ->
     [one] Ещё { $count } стол не показан; выберите зону или оснащение.
     [few] Ещё { $count } стола не показаны; выберите зону или оснащение.
    *[many] Ещё { $count } столов не показано; выберите зону или оснащение.
 }
-picked-none = Отметьте хотя бы один свободный слот.
-picked-two-desks = Отмечены слоты у разных столов. Бронь — это один стол: выберите слоты в одной строке.
-picked-gap = Между отмеченными слотами есть перерыв. Выберите слоты подряд или забронируйте их по очереди.
-picked-title = Проверьте выбор
 go-on = Дальше
 feature-monitor = Монитор
 feature-standing = Стол для работы стоя
@@ -198,10 +189,10 @@ confirm-title = { $kind ->
     [parking] Занять это парковочное место?
    *[desk] Занять этот стол?
 }
-confirm-move-title = Перенести бронь сюда?
-confirm-move-title-of-guest = Перенести бронь сюда?
+confirm-move-title = Изменить бронь?
+confirm-move-title-of-guest = Изменить бронь?
 book-confirm = Да, занять
-move-confirm = Да, перенести
+move-confirm = Сохранить изменения
 when = Когда
 has = Оснащение
 where = Где
@@ -229,8 +220,6 @@ another-desk = { $kind ->
 }
 title = Название
 title-optional = Название (необязательно)
-title-add = Добавить название
-title-change = Изменить название
 done-titled = Название сохранено
 guest = Гость
 host = Принимает
@@ -248,7 +237,10 @@ move-here = Перенести сюда
 extend-to = Продлить до { $time }
 leave-at = Уйти в { $time }
 end-at = Завершить в { $time }
-change-desk = Изменить место или окончание
+change-desk = { $kind ->
+        [room] Изменить переговорную или окончание
+       *[other] Изменить место или окончание
+    }
 moving-banner = Вы переносите бронь: { $desk }, { $when }. Она действует, пока перенос не подтверждён.
 moving-banner-of-guest = Вы переносите бронь участника: { $desk }, { $when }. Она действует, пока перенос не подтверждён.
 moving-leave = Оставить текущую бронь
@@ -359,9 +351,7 @@ done-group-cancelled = Групповая бронь отменена
 ## Повторяющиеся брони
 series = Повторяющаяся бронь
 series-title = Повторять бронь
-series-first = Начало: { $date }.
 series-every = Как часто
-series-desk = Стол
 series-every-week = Каждую неделю
 series-every-fortnight = Раз в две недели
 series-every-day = Каждый день, когда коворкинг открыт
@@ -831,7 +821,6 @@ book-what-fits = Забронировать { $when }
 own-desk-waits = { $desk } закреплён за вами, бронировать не нужно.
 series-total = Броней: до { $count }, всего { $time }.
 series-left = В том месяце можно забронировать ещё не больше { $time }, включая перерасход.
-series-recount = Пересчитать
 
 ## Terms, and changes that others make
 

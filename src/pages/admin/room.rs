@@ -1,0 +1,127 @@
+//! The administrator's part of a room's page: its description, photo and rules for requests, its public link, and pairing a display.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_api::{problem::Problem, wire::Fields};
+use mesto_booking::spaces::room::RoomChange;
+use mesto_service::{Consistency, limits::IMAGE_FILE_BYTES, spaces::rooms::ShownRoom};
+
+use super::{branding::image_input, context::AdminContext, form_problem};
+use crate::{
+    PageResult,
+    meetings::public,
+    rooms,
+    shared::{
+        calls::write, context::PageContext, errors, form::Form, input::alert, notice::Notice,
+        upload::Upload,
+    },
+};
+
+const APPROVAL: &str = "approval";
+const PUBLIC_REQUESTS: &str = "public_requests";
+
+pub(crate) fn settings(
+    ctx: &PageContext,
+    room: &ShownRoom,
+    sent: Option<(&Form, &Problem)>,
+) -> Markup {
+    let (locale, desk, rules) = (&ctx.locale, &room.desk, room.space.details.rules);
+    let (own, problem) = (
+        desk.room().cloned().unwrap_or_default(),
+        sent.map(|(_, problem)| problem),
+    );
+    let stored = own.description.map(String::from).unwrap_or_default();
+    // Each field has a hidden copy, so that only an edit changes anything.
+    let switch = |name: &str, label: &str, is_on: bool| {
+        html! {
+            label.check { input type="checkbox" name=(name) value="yes" checked[sent.map_or(is_on, |(form, _)| form.has(name))]; span { (locale.t(label)) } }
+            @if is_on { input type="hidden" name={ "was_" (name) } value="yes"; }
+        }
+    };
+    html! { section.card #settings {
+        h2 { (locale.t("admin-settings")) }
+        @if ctx.service().has_room_details() {
+            form.stack method="post" action={ "/admin" (rooms::path(desk.id)) } enctype="multipart/form-data" {
+                (ctx.hidden_fields())
+                (alert(ctx, problem))
+                @for error in problem.iter().flat_map(|it| it.errors()) { p.wrong { (errors::field(locale, error)) } }
+                div { (switch(APPROVAL, "rule-approval", rules.approval.0.is_some())) (switch(PUBLIC_REQUESTS, "rule-public-requests", rules.public_requests.0.is_some())) }
+                @if room.is_open_to_requests {
+                    label.field { span { (locale.t("room-public-link")) } input #public-link type="text" readonly value={ (ctx.origin()) (public::link(&room.space, desk.id)) }; }
+                    @if !ctx.service().has_mail_server() { p.alert { (locale.t("room-public-no-mail")) " " a href="/admin/letters" { (locale.t("letters")) } } }
+                } @else if rules.public_requests.0.is_some() && desk.active { p.alert { (locale.t("room-public-teams")) } }
+                label.field { span { (locale.t("description-optional")) } textarea name="description" rows="3" { (sent.map_or(stored.clone(), |(form, _)| form.text("description"))) } }
+                input type="hidden" name="was_description" value=(stored);
+                (image_input(locale, "image", "room-photo"))
+                @if own.photo.is_some() { label.check { input type="checkbox" name="remove_photo" value="yes"; span { (locale.t("room-photo-remove")) } } }
+                button.main { (locale.t("save")) }
+            }
+        }
+        form method="post" action="/admin/devices" {
+            (ctx.hidden_fields())
+            input type="hidden" name="name" value=(desk.label);
+            input type="hidden" name="place" value={ "display " (desk.space) " " (desk.id) };
+            button.small { (locale.t("room-pair")) }
+        }
+        p.links { a href=(super::editor::hall_path(room.space.details.slug.as_str(), &desk.hall.to_string())) { (locale.t("room-edit")) } a href="/admin/devices" { (locale.t("devices")) } }
+    } }
+}
+
+pub(super) async fn save(
+    admin_ctx: AdminContext,
+    Path(id): Path<String>,
+    upload: Upload<IMAGE_FILE_BYTES>,
+) -> PageResult {
+    let (AdminContext { ctx, admin, .. }, form, id) =
+        (&admin_ctx, &upload.form, rooms::room_id(&id)?);
+    let saved = async {
+        let usual = ctx
+            .service()
+            .room(ctx.viewer(), Consistency::Linearizable, id)
+            .await?
+            .value
+            .inherited;
+        // A room keeps no rule of its own that says what its zone does.
+        let rule = |name: &str, usual: bool| {
+            let is_on = form.has(name);
+            (is_on != form.has(&format!("was_{name}"))).then_some((is_on != usual).then_some(is_on))
+        };
+        let mut fields = Fields::new();
+        let is_edited = !form
+            .text("description")
+            .lines()
+            .eq(form.text("was_description").lines());
+        let description = is_edited.then(|| {
+            form.optional("description")
+                .and_then(|it| fields.text("/description", &it))
+        });
+        let change = fields.finish(Some(RoomChange {
+            description,
+            photo: form.has("remove_photo").then_some(None),
+            approval: rule(APPROVAL, usual.approval.0.is_some()),
+            public_requests: rule(PUBLIC_REQUESTS, usual.public_requests.0.is_some()),
+        }))?;
+        let (keyed, photo) = (
+            form.write(),
+            upload.file("image").map(|it| it.bytes.clone()),
+        );
+        write(|| {
+            ctx.service()
+                .change_room(admin, &keyed, id, change.clone(), photo.clone())
+        })
+        .await
+        .0
+    };
+    match saved.await {
+        Ok(_) => Ok(Notice::new(ctx.locale.t("done-details")).at(ctx, &rooms::path(id), "")),
+        Err(failure) => {
+            rooms::page(
+                ctx,
+                id,
+                "",
+                Some((form, &form_problem(failure, ctx, form)?)),
+            )
+            .await
+        }
+    }
+}

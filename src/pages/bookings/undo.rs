@@ -1,0 +1,53 @@
+//! The Undo of a booking that the visitor has just made.
+
+use axum::extract::Path;
+use maud::{Markup, html};
+use mesto_booking::{Instant, Refusal, bookings::booking::Booking};
+
+use crate::{
+    PageError, PageResult,
+    shared::{calls::write, context::PageContext, form::Form, notice::Notice},
+    spaces::booking_id,
+};
+
+fn path(booking: &Booking) -> String {
+    format!("/bookings/{}/undo-new", booking.id)
+}
+
+fn deadline(ctx: &PageContext, booking: &Booking) -> Option<Instant> {
+    ctx.service().undo_deadline(ctx.caller()?, booking)
+}
+
+/// Nothing if the visitor cannot undo the booking. A script removes the button when its time is over.
+pub(crate) fn button(ctx: &PageContext, booking: &Booking) -> Markup {
+    html! { @if let Some(deadline) = deadline(ctx, booking) {
+        form.undo method="post" action=(path(booking)) data-send data-expires-in-ms=(deadline.as_ms().saturating_sub(ctx.service().now_ms())) {
+            (ctx.hidden_fields())
+            button.small { (ctx.locale.t("notice-undo")) }
+        }
+    } }
+}
+
+/// Adds the button to a message.
+pub(super) fn offer(ctx: &PageContext, notice: Notice, booking: &Booking) -> Notice {
+    if deadline(ctx, booking).is_some() {
+        notice.undo(path(booking), [])
+    } else {
+        notice
+    }
+}
+
+pub(crate) async fn submit(ctx: PageContext, Path(id): Path<String>, form: Form) -> PageResult {
+    let (caller, id, keyed) = (ctx.member()?.caller, booking_id(&id)?, form.write());
+    let notice = match write(|| ctx.service().undo_creation(&caller, &keyed, id))
+        .await
+        .0
+    {
+        Ok(_) => Notice::new(ctx.locale.t("undone")),
+        Err(failure) if failure.refusal() == Some(&Refusal::Forbidden) => {
+            Notice::refusal(ctx.locale.t("undo-too-late"))
+        }
+        Err(failure) => return Err(PageError::of_form(failure, &ctx, &form)),
+    };
+    Ok(notice.back(&ctx, "/", ""))
+}

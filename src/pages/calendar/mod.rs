@@ -1,0 +1,359 @@
+//! The calendar: a day, a week or a month of a space's rooms or desks, and the visitor's own week.
+//!
+//! The node writes every view as a table, which is all that a browser without scripts needs. With scripts, a library draws the day and
+//! the week as a grid to drag on, from the data of `grid.rs`. All times are the space's, as text, so the browser's time zone plays no part.
+
+mod agenda;
+mod grid;
+
+use axum::{
+    Json,
+    extract::{Path, RawQuery},
+    http::header,
+    response::IntoResponse,
+};
+use maud::{Markup, html};
+use mesto_booking::{
+    ids::DeskId,
+    spaces::{calendar::LocalDate, layout::DeskKind},
+    statistics::Month,
+};
+use mesto_service::spaces::calendar::{Calendar, DeskFilter, Period, Subject};
+
+pub(crate) use self::agenda::coming_days;
+use crate::{
+    PageError, PageResult,
+    bookings::sheet::BACK,
+    memberships::month_name,
+    shared::{
+        calls::{Read, read},
+        context::PageContext,
+        dates,
+        input::choice,
+        layout::{NavItem, Page, icon},
+        links,
+    },
+    spaces::{DayParams, ViewMode, kind_switch},
+};
+
+pub(crate) const SCRIPTS: &[&str] = &["calendar.js"];
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum View {
+    Day,
+    Week,
+    Month,
+    Mine,
+}
+
+impl View {
+    const ALL: [Self; 4] = [Self::Day, Self::Week, Self::Month, Self::Mine];
+
+    const fn message(self) -> &'static str {
+        match self {
+            Self::Day => "calendar-day",
+            Self::Week => "calendar-week",
+            Self::Month => "calendar-month",
+            Self::Mine => "calendar-mine",
+        }
+    }
+
+    /// The name in URLs.
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Day => "day",
+            Self::Week => "week",
+            Self::Month => "month",
+            Self::Mine => "mine",
+        }
+    }
+}
+
+/// A calendar as one request asks for it.
+pub(crate) struct Shown<'a> {
+    ctx: &'a PageContext,
+    pub(crate) read: Read<Calendar>,
+    view: View,
+    /// The date, the time to scroll to, the filters and the booking that is moved.
+    params: DayParams,
+    /// The one desk that is shown.
+    desk: Option<DeskId>,
+    /// Whether it is part of that desk's page.
+    is_embedded: bool,
+}
+
+pub(super) async fn choose_space(ctx: PageContext) -> PageResult {
+    crate::spaces::choose_space_for(ctx, "/calendar", NavItem::Calendar).await
+}
+
+pub(super) async fn show(
+    ctx: PageContext,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    let shown = Shown::read(&ctx, &space, &query.unwrap_or_default(), None).await?;
+    let title = format!(
+        "{} · {}",
+        ctx.locale.t("calendar"),
+        shown.calendar().space.details.name
+    );
+    let page = Page::new(title, NavItem::Calendar, shown.show())
+        .scripts(SCRIPTS)
+        .wide();
+    Ok(page
+        .at_index(shown.read.indexed.index, shown.read.stale)
+        .show(&ctx))
+}
+
+/// The part of the page that changes, for its script.
+pub(super) async fn live(
+    ctx: PageContext,
+    Path(space): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    let query = query.unwrap_or_default();
+    let room = links::parameter(&query, "room").and_then(|it| it.parse().ok());
+    let shown = Shown::read(&ctx, &space, &query, room).await?;
+    let index = shown.read.indexed.index;
+    let body = match grid::data(&shown) {
+        Some(grid) => serde_json::json!({"index": index, "grid": grid}),
+        None => serde_json::json!({"index": index, "table": agenda::show(&shown).0}),
+    };
+    Ok(([(header::CACHE_CONTROL, "no-store")], Json(body)).into_response())
+}
+
+impl<'a> Shown<'a> {
+    /// With `room`, it is the calendar on that room's page.
+    pub(crate) async fn read(
+        ctx: &'a PageContext,
+        space: &str,
+        query: &str,
+        room: Option<DeskId>,
+    ) -> Result<Self, PageError> {
+        let value = |name| links::parameter(query, name).unwrap_or_default();
+        let others = links::replacing(&format!("?{query}"), "view", None);
+        let mut params = DayParams::parse(others.trim_start_matches('?'));
+        let named = View::ALL.into_iter().find(|it| it.name() == value("view"));
+        let view = params
+            .ignored
+            .known("shapes", &value("view"), named)
+            .unwrap_or(if room.is_some() {
+                View::Week
+            } else {
+                View::Day
+            });
+        let desk = room.or_else(|| value("desk").parse().ok());
+        let subject = if view == View::Mine {
+            ctx.member()?;
+            Subject::Viewer
+        } else {
+            Subject::Desks(DeskFilter {
+                kind: params.kind,
+                hall: params.hall.as_ref().and_then(|it| it.parse().ok()),
+                zone: params.zone.as_ref().and_then(|it| it.parse().ok()),
+                features: params.features.clone(),
+                desk,
+            })
+        };
+        let period = match view {
+            View::Day => Period::Day,
+            View::Week | View::Mine => Period::Week,
+            View::Month => Period::Month,
+        };
+        let read = read(|consistency| {
+            ctx.service().calendar(
+                ctx.caller(),
+                consistency,
+                space,
+                (period, params.date),
+                &subject,
+            )
+        })
+        .await;
+        let read = read.map_err(|failure| ctx.unless_unknown(failure))?;
+        Ok(Self {
+            ctx,
+            read,
+            view,
+            params,
+            desk,
+            is_embedded: room.is_some(),
+        })
+    }
+
+    fn calendar(&self) -> &Calendar {
+        &self.read.indexed.value
+    }
+
+    fn space_path(&self) -> String {
+        format!("/spaces/{}", self.calendar().space.details.slug)
+    }
+
+    fn path(&self) -> String {
+        self.desk.filter(|_| self.is_embedded).map_or_else(
+            || format!("{}/calendar", self.space_path()),
+            crate::rooms::path,
+        )
+    }
+
+    fn link(&self, view: View, date: LocalDate) -> String {
+        let params = DayParams {
+            from: None,
+            to: None,
+            end_day: 0,
+            all_day: false,
+            ..self.params.on(date)
+        };
+        let link = links::replacing(&params.link(&self.path()), "view", Some(view.name()));
+        links::replacing(
+            &link,
+            "desk",
+            self.desk
+                .filter(|_| !self.is_embedded)
+                .map(|it| it.to_string())
+                .as_deref(),
+        )
+    }
+
+    fn here(&self) -> String {
+        self.link(self.view, self.calendar().date)
+    }
+
+    /// The booking sheet, which leads back here.
+    fn sheet_link(&self, desk: Option<DeskId>, date: Option<LocalDate>) -> String {
+        let kind = (desk.is_none() && self.view != View::Mine)
+            .then(|| self.calendar().kind.name().to_owned());
+        let pairs = [
+            ("desk", desk.map(|it| it.to_string())),
+            ("kind", kind),
+            (
+                "date",
+                date.map(|it| it.max(self.calendar().today).to_string()),
+            ),
+            ("moving", self.params.moving.map(|it| it.to_string())),
+            (BACK, Some(self.here())),
+        ];
+        links::with_given(
+            &format!("{}/book", self.space_path()),
+            pairs.map(|(name, value)| (name, value.unwrap_or_default())),
+        )
+    }
+
+    pub(crate) fn show(&self) -> Markup {
+        let (ctx, locale, calendar) = (self.ctx, &self.ctx.locale, self.calendar());
+        let (details, grid) = (&calendar.space.details, grid::data(self));
+        let room = self
+            .desk
+            .filter(|_| self.is_embedded)
+            .map(|it| it.to_string());
+        let query = links::replacing(&self.here(), "room", room.as_deref());
+        html! {
+            div.find.calendar.has-grid[grid.is_some()] data-space=(details.slug) data-index=(self.read.indexed.index)
+                data-path={ (self.space_path()) "/calendar" } data-query=(query.split_once('?').unwrap_or_default().1) {
+                div.find-head {
+                    @if self.is_embedded { h2 { (locale.t("calendar")) } } @else { h1 { (locale.t("calendar")) " " small { (details.name) } } }
+                    (self.steps())
+                }
+                (self.bar())
+                (self.params.ignored.show(locale))
+                @if calendar.kinds.is_empty() { (crate::shared::empty::no_desks(ctx, details.slug.as_str())) }
+                @else if calendar.desks.is_empty() && self.view != View::Mine { p.lead { (locale.t_of("desk-kind-none", calendar.kind, &[])) } }
+                @if let Some(grid) = &grid {
+                    div #grid data-grid=(grid) {}
+                    @if ctx.caller().is_some() { form #drag method="post" action="/bookings" hidden { (ctx.hidden_fields()) input type="hidden" name=(BACK) value=(self.here()); } }
+                }
+                div #agenda { (agenda::show(self)) }
+                @if calendar.more > 0 { p.hint { (locale.t_with("timeline-more", &[("count", calendar.more.into())])) } }
+                p.fine.calendar-key {
+                    @for (class, id) in [("mine", "calendar-key-mine"), ("taken", "calendar-key-taken"), ("pending", "status-pending"), ("closed", "state-shut")] { span class=(class) { (locale.t(id)) } }
+                    span { (locale.t_with("calendar-times-of", &[("city", locale.city(&details.time_zone).into())])) }
+                    @if grid.is_some() { span.how { (locale.t("calendar-how")) } }
+                }
+            }
+        }
+    }
+
+    /// The period before, this one, and the next.
+    fn steps(&self) -> Markup {
+        let (locale, calendar) = (&self.ctx.locale, self.calendar());
+        let (date, first, last) = (
+            calendar.date,
+            calendar.dates[0],
+            calendar.dates[calendar.dates.len() - 1],
+        );
+        let day = i32::from(date.day());
+        let (back, on, name) = match self.view {
+            View::Day => (-1, 1, locale.near_date(date, calendar.today)),
+            View::Week | View::Mine => (
+                -7,
+                7,
+                format!("{} – {}", locale.short_date(first), locale.short_date(last)),
+            ),
+            View::Month => (-day, 32 - day, month_name(locale, Month::of(date))),
+        };
+        let step = |days, id, picture| {
+            html! { @if let Some(date) = dates::plus_days(date, days) {
+                a.step rel="nofollow" href=(self.link(self.view, date)) aria-label=(locale.t(id)) { (icon(picture)) }
+            } }
+        };
+        html! { div.days {
+            (step(back, "calendar-earlier", "left"))
+            strong #date { span { (name) } @if self.view == View::Day && name != locale.date(date) { small { (locale.date(date)) } } }
+            (step(on, "calendar-later", "right"))
+        } }
+    }
+
+    fn bar(&self) -> Markup {
+        let (ctx, locale, calendar) = (self.ctx, &self.ctx.locale, self.calendar());
+        let has_view =
+            |view: &View| *view != View::Mine || ctx.caller().is_some() && !self.is_embedded;
+        let of_kind = |kind| DayParams {
+            date: Some(calendar.date),
+            kind: Some(kind),
+            ..DayParams::default()
+        };
+        let is_of_space = self.view != View::Mine && !self.is_embedded;
+        html! { div.find-bar {
+            nav.tabs aria-label=(locale.t("shapes")) { @for view in View::ALL.into_iter().filter(has_view) {
+                a href=(self.link(view, calendar.date)) aria-current=[(view == self.view).then_some("true")] { (locale.t(view.message())) }
+            } }
+            @if is_of_space {
+                (kind_switch(locale, &calendar.kinds, calendar.kind, |kind| links::replacing(&of_kind(kind).link(&self.path()), "view", Some(self.view.name()))))
+            }
+            form.filter #filter method="get" action=(self.path()) {
+                input type="hidden" name="view" value=(self.view.name());
+                @if is_of_space {
+                    input type="hidden" name="kind" value=(calendar.kind.name());
+                    @for (name, value) in [("hall", &self.params.hall), ("zone", &self.params.zone)] { @if let Some(value) = value { input type="hidden" name=(name) value=(value); } }
+                    @let all = calendar.choices.iter().map(|(id, label)| (id.to_string(), label.to_string()));
+                    (choice("desk", &locale.t_of("desk-kind-name", calendar.kind, &[]), [(String::new(), locale.t("desk-kinds-all"))].into_iter().chain(all), &self.desk.map(|it| it.to_string()).unwrap_or_default()))
+                }
+                label.field.date { span { (locale.t("date")) } input type="date" name="date" value=(calendar.date) required; }
+                button.small.show { (locale.t("show")) }
+            }
+            div.links {
+                @if !calendar.dates.contains(&calendar.today) { a href=(self.link(self.view, calendar.today)) { (locale.t("date-today")) } }
+                @if is_of_space {
+                    @let plan = DayParams { shape: ViewMode::Plan, names_shape: true, hall: self.params.hall.clone(), moving: self.params.moving, ..of_kind(calendar.kind) };
+                    a href=(plan.on(calendar.date.max(calendar.today)).link(&self.space_path())) { (locale.t("shape-plan")) }
+                }
+                @if !calendar.kinds.is_empty() { a.button.small.main #new-booking href=(self.sheet_link(self.desk, Some(calendar.date))) { (icon("plus")) (locale.t("calendar-new")) } }
+            }
+        } }
+    }
+
+    /// The page of a room, or else the week of a desk.
+    fn desk_link(&self, desk: DeskId) -> String {
+        match self.calendar().kind {
+            DeskKind::Room => links::with_query(
+                &crate::rooms::path(desk),
+                [("date", self.calendar().date.to_string())],
+            ),
+            DeskKind::Desk | DeskKind::Parking => links::replacing(
+                &self.link(View::Week, self.calendar().date),
+                "desk",
+                Some(&desk.to_string()),
+            ),
+        }
+    }
+}

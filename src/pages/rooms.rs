@@ -1,0 +1,116 @@
+//! A room's page: its photo, description and calendar. An administrator also changes it here.
+
+use axum::{
+    extract::{Path, RawQuery},
+    http::{HeaderMap, HeaderValue, header},
+};
+use maud::{Markup, html};
+use mesto_api::{
+    branding::wire::{ImageVersion, image_response},
+    problem::Problem,
+};
+use mesto_booking::{ids::DeskId, spaces::layout::Desk};
+use mesto_service::Failure;
+
+use crate::{
+    PageResult,
+    calendar::{self, Shown},
+    shared::{
+        calls::read,
+        context::PageContext,
+        form::Form,
+        layout::{NavItem, Page},
+    },
+    spaces::traits,
+};
+
+pub(crate) fn path(room: DeskId) -> String {
+    format!("/desks/{room}")
+}
+
+pub(crate) fn room_id(text: &str) -> Result<DeskId, Failure> {
+    text.parse().map_err(|_| Failure::NotFound("desk"))
+}
+
+/// The photo and the description, as far as the room has them.
+pub(crate) fn about(ctx: &PageContext, room: &Desk) -> Markup {
+    html! { @if let Some(own) = room.room().filter(|it| it.photo.is_some() || it.description.is_some()) { div.about-room {
+        @if let Some(photo) = own.photo {
+            img src={ (path(room.id)) "/photo?v=" (photo) } alt=(ctx.locale.t_with("room-photo-of", &[("room", room.label.to_string().into())])) width="600" height="400";
+        }
+        @if let Some(text) = &own.description { p.lines.user-text { (text) } }
+    } } }
+}
+
+pub(crate) async fn show(
+    ctx: PageContext,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
+    page(&ctx, room_id(&id)?, &query.unwrap_or_default(), None).await
+}
+
+/// `sent` is an administrator's change that was refused.
+pub(crate) async fn page(
+    ctx: &PageContext,
+    id: DeskId,
+    query: &str,
+    sent: Option<(&Form, &Problem)>,
+) -> PageResult {
+    let found = read(|consistency| ctx.service().room(ctx.viewer(), consistency, id)).await;
+    let room = found
+        .map_err(|failure| ctx.unless_unknown(failure))?
+        .indexed
+        .value;
+    let (locale, details) = (&ctx.locale, &room.space.details);
+    let week = Shown::read(ctx, details.slug.as_str(), query, Some(id)).await?;
+    let main = html! { div.room {
+        div.room-side {
+            section.card {
+                p.eyebrow { (details.name) ", " (room.hall.name) }
+                h1.user-text { (room.desk.label) }
+                p { (traits(ctx, &room.desk).join(", ")) }
+                (about(ctx, &room.desk))
+                @if !room.desk.active { p.alert { (locale.t("unavailable-out-of-service")) } }
+                @if details.rules.approval.0.is_some() { p.fine { (locale.t("approval-needed")) } }
+                @if ctx.caller().is_some() { (crate::meetings::room_feed::link(ctx, id)) }
+                @else if room.is_open_to_requests { p { a.button.main href=(crate::meetings::public::link(&room.space, id)) { (locale.t("request-ask")) } } }
+            }
+            @if ctx.admin().is_ok() { (crate::admin::room::settings(ctx, &room, sent)) }
+        }
+        (week.show())
+    } };
+    let page = Page::new(room.desk.label.to_string(), NavItem::Calendar, main)
+        .scripts(calendar::SCRIPTS)
+        .wide();
+    let status = sent
+        .map(|(_, problem)| problem.code().status())
+        .unwrap_or_default();
+    Ok(page
+        .status(status)
+        .at_index(week.read.indexed.index, week.read.stale)
+        .show(ctx))
+}
+
+pub(crate) async fn photo(
+    ctx: PageContext,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+    headers: HeaderMap,
+) -> PageResult {
+    let id = room_id(&id)?;
+    let image = read(|consistency| ctx.service().room_photo(ctx.viewer(), consistency, id)).await?;
+    let mut response = image_response(
+        image.indexed,
+        &ImageVersion(crate::shared::links::parameter(
+            &query.unwrap_or_default(),
+            "v",
+        )),
+        &headers,
+    );
+    // Pages vary by cookie, which would make the browser load the photo again with every new access token.
+    response
+        .headers_mut()
+        .insert(header::VARY, HeaderValue::from_static("Accept-Encoding"));
+    Ok(response)
+}

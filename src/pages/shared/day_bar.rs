@@ -1,0 +1,41 @@
+//! A room's day as one bar: its opening hours from left to right, with the times that are taken.
+
+use maud::{Markup, html};
+use mesto_booking::{Instant, Interval, instant::HOUR_MS, text::TimeZoneName};
+use mesto_service::spaces::local_time::LocalTime;
+
+use super::locale::Locale;
+
+/// The most times that are named under it.
+const LABELS_MAX: u64 = 5;
+
+/// It says nothing that the words beside it do not.
+pub(crate) fn show(
+    locale: &Locale,
+    zone: &TimeZoneName,
+    open: Interval,
+    taken: impl Iterator<Item = Interval>,
+    now: Option<Instant>,
+) -> Markup {
+    let percent = |ms: u64| {
+        format!(
+            "{}.{}%",
+            ms * 100 / open.length_ms(),
+            ms * 1_000 / open.length_ms() % 10
+        )
+    };
+    let x = |at: Instant| percent(at.ms_since(open.starts()));
+    let step_ms = open.length_ms().div_ceil(HOUR_MS * LABELS_MAX) * HOUR_MS;
+    let first = open
+        .starts()
+        .plus_ms(u64::from((60 - LocalTime::of(open.starts(), zone).minute % 60) % 60) * 60_000);
+    let ticks = (0..LABELS_MAX)
+        .map(|it| first.plus_ms(it * step_ms))
+        .filter(|it| it.plus_ms(step_ms / 2) < open.ends());
+    html! { svg.day-bar aria-hidden="true" {
+        rect.track width="100%" height="55%" {}
+        @for time in taken.filter_map(|it| it.intersection(open)) { rect x=(x(time.starts())) width=(percent(time.length_ms())) height="55%" {} }
+        @for at in ticks { line x1=(x(at)) x2=(x(at)) y1="55%" y2="100%" {} text x=(x(at)) dx="4" y="92%" { (locale.time(at, zone)) } }
+        @if let Some(now) = now.filter(|it| open.contains(*it)) { line.now x1=(x(now)) x2=(x(now)) y2="62%" {} }
+    } }
+}

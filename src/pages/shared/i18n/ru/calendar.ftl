@@ -1,0 +1,50 @@
+calendar-day = День
+calendar-week = Неделя
+calendar-month = Месяц
+calendar-mine = Моя неделя
+calendar-earlier = Раньше
+calendar-later = Позже
+calendar-new = Новая бронь
+calendar-key-mine = Ваша бронь
+calendar-key-taken = Занято
+calendar-times-of = Местное время: { $city }
+calendar-how = Потяните, чтобы забронировать время или перенести бронь.
+calendar-count = { $count ->
+        [one] { $count } бронь
+        [few] { $count } брони
+       *[many] { $count } броней
+    }
+sheet-for = Для кого
+sheet-for-me = Для меня
+sheet-for-member = Для участника
+sheet-for-guest = Для гостя
+sheet-more = Название, повтор и другое
+sheet-more-change = Название и другое
+sheet-change-place = Изменить время или место
+sheet-except = Кроме: { $dates }.
+sheet-edit = Изменить название, время или место
+sheet-edit-meeting = Изменить название, участников, время или переговорную
+series-every-once = Один раз
+field-guest-repeats = Бронь для гостя не может повторяться. Забронируйте каждую дату отдельно.
+attendees-add = Добавить коллегу
+attendee-member = участник
+notice-made = Забронировано: { $desk }, { $when }
+notice-requested = Запрошено: { $desk }, { $when }
+notice-moved = Изменено: { $desk }, { $when }
+undone = Бронь отменена без списания
+undo-too-late = Это действие уже нельзя отменить. Бронь можно отменить или завершить по обычным правилам.
+room-photo = Фото
+room-photo-of = Фото: { $room }
+room-photo-remove = Удалить фото
+room-public-link = Ссылка для гостей
+room-public-no-mail = Пока почта не настроена, отправить запрос нельзя.
+room-public-teams = Эта переговорная закреплена за командой, поэтому посторонние не могут её запросить.
+room-pair = Подключить экран
+room-edit = Название, вместимость и оснащение
+request-no-mail = Сейчас отправить запрос нельзя: сайт не отправляет письма. Свяжитесь с коворкингом напрямую.
+display-end = Завершить (свободно с { $time })
+setup-room-capacity = Человек в каждой переговорной
+zone-hours-of-space = Как в коворкинге
+zone-hours-own = Свои часы работы
+people-invite-selected = Отправить приглашение
+people-invited = Отправлено приглашений: { $count }. Тем, у кого есть пароль или кто уже приглашён, письма не уходят.
