@@ -71,7 +71,8 @@ const { error } = await travel("pictures", async () => {
     await signIn(page);
     await pickDesk(page);
     await save(page, `plan${suffix}`);
-    await page.goto(`/spaces/nevsky?date=${day(ahead)}&view=timeline`);
+    await page.goto(`/spaces/nevsky?date=${day(ahead)}&kind=room`);
+    await page.locator("#grid .ec-body").waitFor();
     await save(page, `timeline${suffix}`);
     await page.setViewportSize({ width: 1280, height: 640 });
     await page.goto("/bookings");

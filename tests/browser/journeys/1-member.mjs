@@ -70,39 +70,15 @@ export const journeys = {
     assert.ok((await page.innerText(".banner.done")).includes(say.cancelled));
     await page.locator(".banner.done button").click();
     assert.ok((await page.innerText(".banner.done")).includes(say.back));
-    // The table and the timeline too.
+    // The table and the calendar too.
     await page.goto(`${plan(day(days[language] + 32))}&view=table`);
     await page.locator("table.desks a.button").first().click();
     assert.equal(await page.locator(".ticket button.main").count(), 1);
     await page.goto(`${plan(day(days[language] + 32))}&view=timeline`);
-    const row = page.locator(".timeline tbody tr").nth(1);
-    await row.locator("input:enabled").nth(2).check();
-    await row.locator("input:enabled").nth(3).check();
-    await page.locator(".pick-bar button").click();
+    await page.locator("#new-booking").click();
     await page.locator(".ticket button.main").click();
-    assert.ok((await page.innerText(".banner.done")).includes(say.yours));
+    await page.locator(".agenda .entry.mine").waitFor();
   }),
-
-  async "draws over the timeline"() {
-    const page = await person();
-    await register(page);
-    await page.goto(`${plan(day(5))}&view=timeline`);
-    const boxes = page.locator(".timeline tbody tr").nth(4).locator("input:enabled");
-    const middle = async (at) => {
-      const { x, y, width, height } = await boxes.nth(at).boundingBox();
-      return [x + width / 2, y + height / 2];
-    };
-    await page.mouse.move(...(await middle(1)));
-    await page.mouse.down();
-    // A quick hand: the browser tells of the last cell only.
-    await page.mouse.move(...(await middle(4)));
-    await page.mouse.up();
-    assert.equal(await page.locator(".timeline input:checked").count(), 4);
-    await page.locator(".pick-bar button").click();
-    await page.locator(".ticket button.main").click();
-    await page.waitForURL(/done=booked/);
-    clean(page);
-  },
 
   async "a form that is no longer good keeps what was typed"() {
     const page = await person();
@@ -181,23 +157,19 @@ export const journeys = {
     await hours.goto(`${plan(date)}&view=timeline`);
     for (const page of [table, hours]) await page.locator(".find[data-live=yes]").waitFor();
     const way = table.locator(`#${desk} td:last-child a`);
-    const free = hours.locator(`[data-desk="${desk}"] input:enabled`);
+    const free = hours.locator("#grid .entry.taken");
     const stands = async (kind, count) => {
       await until(async () => (await way.getAttribute("class")) === kind, `the table offers: ${kind}`);
-      await until(async () => (await free.count()) === count, `${count} hours can be picked`);
+      await until(async () => (await free.count()) === count, `the calendar has ${count} bookings`);
     };
-    const all = (await free.count()) + 2;
-    await stands("wait", all - 2);
+    await free.first().waitFor();
+    const all = await free.count();
+    await stands("wait", all);
     await api("POST", `/bookings/${id}/cancel`, { token: await token(other) });
-    await stands("button small", all);
-    await hours.locator(`[value="${desk}.${date}T07:00:00Z"]`).check();
+    await stands("button small", all - 1);
     await taken(other, "A-06", date);
-    await stands("wait", all - 2);
-    assert.match(await hours.locator(".note").innerText(), /^A-06, 10:00: Booked$/);
-    await way.click();
-    await table.waitForURL(/\/sign-in\?next=.*wait/);
-    clean(table);
-    clean(hours);
+    await stands("wait", all);
+    for (const page of [table, hours]) clean(page);
   },
 
   async "keeps name, password and sessions"() {

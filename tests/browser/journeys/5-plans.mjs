@@ -131,12 +131,13 @@ export const journeys = {
     await register(page);
     await page.goto(`${plan(day(first))}&view=table`);
     await page.locator("table.desks tr", { hasText: label }).locator("a.button").click();
-    await page.locator('a[href*="/again?"]').click();
+    await page.locator(".sheet .more summary").click();
+    await page.locator('.chip:has([name=every][value="week"])').click();
     await page.fill("[name=until]", day(first + 21));
-    await press(page, "/series");
+    await page.click(".ticket button.main");
     await page.locator(".in-the-way li").waitFor();
     assert.equal(await page.locator(".in-the-way li").count(), 1);
-    await press(page, "/series");
+    await page.click(".ticket button.main");
     await page.waitForURL(/\/series\/srs_.*done=booked/);
     assert.equal(await page.locator(".booking").count(), 3);
     // One of them is cancelled, then those from the last on, then the rest.

@@ -79,7 +79,7 @@ export const alone = {
     await member.locator("#invitations", { hasText: "Boardroom" }).waitFor();
     await looked(member, PHONE, "invitations");
 
-    await member.goto("/");
+    await member.goto("/?kind=room");
     const find = member.getByRole("form", { name: "Find a room: Forum" });
     // The home page has the first four spaces, and other journeys add some.
     if ((await api("GET", "/spaces?limit=4", { token: admin })).items.some(({ slug }) => slug === "forum")) {

@@ -98,11 +98,8 @@ export const alone = {
     booked[1].roomHours += 8;
     await member.goto(`/spaces/works/again?desk=${room.id}&starts_at=${at(22, 9)}&ends_at=${at(22, 10)}`);
     await member.fill("[name=until]", `${MONTH}-23`);
-    await member.click(".series form button.main");
-    await member.locator("section#overage").waitFor();
-    await looked(member, { language: "en", phone: true }, "overage-question");
-    await member.getByRole("link", { name: "Back" }).click();
-    assert.equal(await member.inputValue("[name=until]"), `${MONTH}-23`, "Back keeps what was typed");
+    await member.locator(".sheet .uses.overage").waitFor();
+    await looked(member, { language: "en", phone: true }, "overage-of-series");
     await member.goto("/membership");
     await looked(member, { language: "en", phone: true }, "membership");
 

@@ -74,9 +74,11 @@ export const alone = {
 
     // A room beside the desk, and a guest of the member.
     await member.goto("/spaces/nevsky?kind=room");
-    await member.locator("#timeline tr[data-desk] input[name=c]:enabled").last().check();
     await looked(member, phone, "day-rooms");
-    await member.getByRole("button", { name: "Continue" }).click();
+    const sheet = new URL(await member.locator("#new-booking").getAttribute("href"), member.url());
+    sheet.searchParams.delete("back");
+    await member.goto(sheet.href);
+    await member.selectOption("[name=starts_at]", { index: (await member.locator("[name=starts_at] option").count()) - 1 });
     await member.fill("[name=title]", "Planning");
     await member.click(".ticket button.main");
     await member.waitForURL(/done=booked/);

@@ -95,6 +95,9 @@ impl World {
             at("book", &room, "03-12") + &format!("&moving={moving}"),
             at("together", &desk, "03-18"),
             at("wait", &desk, "03-16"),
+            format!("/bookings/{moving}/edit"),
+            format!("/desks/{room}"),
+            "/spaces/berlin/calendar".to_owned(),
             "/team".to_owned(),
             "/".to_owned(),
         ];
@@ -198,6 +201,10 @@ fn fill(html: &str, is_thorough: bool, typed: &mut Vec<String>) -> Form {
             }
             "date" if name == "date" && is_thorough => OTHER_DAY.to_owned(),
             _ if !form.value(name).is_empty() => continue,
+            // The sheet shows a guest's fields only when it is for a guest.
+            _ if name.starts_with("guest/") && !["", "guest"].contains(&form.value("for")) => {
+                continue;
+            }
             "time" if name.starts_with("end") => "20:00".to_owned(),
             _ if ["user", "host"].contains(&name) => email("bo"),
             "text" if name != "email" && (is_thorough || has("required")) => {
@@ -207,6 +214,9 @@ fn fill(html: &str, is_thorough: bool, typed: &mut Vec<String>) -> Form {
             _ => continue,
         };
         form = form.fill(name, &value);
+    }
+    if is_thorough && form.value("every") == "once" {
+        form = form.fill("every", "week");
     }
     form
 }

@@ -186,7 +186,10 @@ fn field(tag: &str) -> Option<(String, String)> {
         let rest = tag.split_once(&format!(" {name}=\""))?.1;
         Some(rest.split('"').next()?.replace("&amp;", "&"))
     };
-    if attribute("type").as_deref() == Some("checkbox") {
+    let is_unticked = attribute("type").as_deref() == Some("radio")
+        && attribute("name").is_some_and(|it| ["for", "every"].contains(&it.as_str()))
+        && !tag.contains(" checked");
+    if attribute("type").as_deref() == Some("checkbox") || is_unticked {
         return None;
     }
     Some((attribute("name")?, attribute("value").unwrap_or_default()))

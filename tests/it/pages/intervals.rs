@@ -149,9 +149,7 @@ async fn an_end_before_the_start_is_on_the_next_day_where_the_space_is_open_over
     let shown = "Tomorrow, 22:00 – Wednesday, 4\u{a0}March, 02:00";
     says(&confirm, shown);
 
-    let timeline = browser.open(&format!("{night}&view=timeline")).await;
     let cells = ["2026-03-03T22:00:00Z", "2026-03-03T23:00:00Z"].map(|at| format!("{desk}.{at}"));
-    says(&timeline, &cells[1]);
     let picked = format!("/spaces/always/book?c={}&c={}", cells[0], cells[1]);
     let shown = "Tomorrow, 23:00 – Wednesday, 4\u{a0}March, 01:00";
     says(&browser.open(&picked).await, shown);
@@ -193,7 +191,7 @@ async fn groups_series_and_waitlists_take_several_days() {
     let free = if taken == first { second } else { first };
     let again = format!("/spaces/always/again?{WEEK_QUERY}&desk={free}");
     let page = boris.open(&again).await;
-    says(&page, WEEK_SHORT);
+    says(&page, WEEK_SHOWN);
     let form = page.form("/series").fill("every", "week");
     let booked = boris.submit(&form.fill("until", "2026-03-30")).await;
     let last = "Monday, 30\u{a0}March, 09:00 – Friday, 3\u{a0}April, 17:00";

@@ -66,9 +66,11 @@ async fn another_desk_is_for_the_same_time_and_the_same_booking() {
     }
     let none = format!("/spaces/nevsky/book?date={TOMORROW}&moving={id}");
     let none = anna.open(&none).await;
-    assert_eq!(none.status, StatusCode::UNPROCESSABLE_ENTITY);
-    let back = format!("/spaces/nevsky?date={TOMORROW}{moving}&view=timeline");
-    assert_eq!(none.links("/spaces/nevsky"), [back]);
+    // Without a new place, the sheet starts with the present one.
+    assert_eq!(
+        none.form(&format!("/bookings/{id}/move")).value("desk"),
+        desks[0]
+    );
 }
 
 #[tokio::test]
@@ -87,8 +89,6 @@ async fn slots_follow_each_other_whatever_other_zones_have_in_between() {
         format!("/spaces/nevsky/book?{}", cells.join("&"))
     };
     says(&anna.open(&picked([10, 11])).await, "10:00–\u{2060}12:00");
-    let apart = anna.open(&picked([10, 12])).await;
-    assert_eq!(apart.status, StatusCode::UNPROCESSABLE_ENTITY);
 }
 
 #[tokio::test]
@@ -103,14 +103,13 @@ async fn taken_desk_keeps_its_position_for_when_it_is_free() {
     assert_eq!(table.links("/spaces/nevsky/wait?").len(), 1);
     assert_eq!(table.links("/spaces/nevsky/book?").len(), 3);
     says(&table, "data-book=\"Book\"");
-    let timeline = anna.open(&format!("{asked}&view=timeline")).await;
-    let count = |text: &str| timeline.text.matches(text).count();
-    assert_eq!(count("type=\"checkbox\" name=\"c\""), 4 * 14);
+    let moved = anna.open(&format!("{asked}&view=timeline")).await;
+    let calendar = anna.follow(&moved).await;
     assert_eq!(
-        count("disabled hidden><span class=\"vh\">Booked</span>"),
-        2,
+        calendar.text.matches("<li class=\"entry taken\">").count(),
+        1,
         "{}",
-        timeline.text
+        calendar.text
     );
 }
 

@@ -164,7 +164,7 @@ async fn holder_of_the_desk_is_not_told_that_someone_was_quicker() {
 }
 
 #[tokio::test]
-async fn the_timeline_books_slots_that_follow_each_other_and_nothing_else() {
+async fn an_address_of_the_former_timeline_opens_the_sheet_for_its_slots() {
     let app = Fixture::with_space().await;
     let mut browser = Browser::signed_in(&app, "anna@example.com").await;
     let desks = app.desks().await;
@@ -181,21 +181,6 @@ async fn the_timeline_books_slots_that_follow_each_other_and_nothing_else() {
         "{}",
         confirm.text
     );
-    for (cells, why) in [
-        (vec![], "Select at least one"),
-        (
-            vec![cell(&desks[0], 10), cell(&desks[1], 11)],
-            "different desks",
-        ),
-        (
-            vec![cell(&desks[0], 10), cell(&desks[0], 12)],
-            "Your selection has a gap",
-        ),
-    ] {
-        let page = browser.open(&book(&cells)).await;
-        assert_eq!(page.status, StatusCode::UNPROCESSABLE_ENTITY, "{why}");
-        assert!(page.text.contains(why), "{why}: {}", page.text);
-    }
 }
 
 #[tokio::test]

@@ -97,7 +97,10 @@ async fn pages_and_downloads_list_names_in_natural_order() {
     ];
     let mut unordered = Vec::new();
     for (path, lists) in pages {
-        let page = browser.open(&path).await;
+        let mut page = browser.open(&path).await;
+        if path.ends_with("view=timeline") {
+            page = browser.follow(&page).await;
+        }
         assert_eq!(page.status, StatusCode::OK, "{path}");
         let wrong = lists.iter().filter(|names| !in_order(&page.text, names));
         unordered.extend(wrong.map(|names| format!("{path}: {names:?}")));

@@ -11,7 +11,10 @@ use crate::api::{
 
 async fn find(browser: &mut Browser<'_>, query: &str) -> Response {
     let page = format!("/spaces/nevsky?date={TOMORROW}&{query}");
-    let page = browser.open(&page).await;
+    let mut page = browser.open(&page).await;
+    if page.status == StatusCode::SEE_OTHER {
+        page = browser.follow(&page).await;
+    }
     assert_eq!(page.status, StatusCode::OK, "{query}");
     assert!(!page.text.contains("Unknown filters"), "{query}");
     page
@@ -27,13 +30,13 @@ async fn confirm(app: &Fixture, browser: &mut Browser<'_>, link: &str) -> Value 
 }
 
 #[tokio::test]
-async fn rooms_open_on_a_timeline_of_quarter_hours() {
+async fn rooms_open_on_the_calendar() {
     let app = Fixture::new();
     let [neva] = set_up(&app, &with_rooms(), ["Neva"]).await;
     let mut anna = Browser::signed_in(&app, "anna@example.com").await;
     let rooms = find(&mut anna, "kind=room").await;
-    assert!(rooms.text.contains("Find a room") && rooms.text.contains("8 people"));
-    assert_eq!(rooms.text.matches(" name=\"c\"").count(), 2 * 14 * 4);
+    assert!(rooms.text.contains("<h1>Calendar") && rooms.text.contains("8 people"));
+    assert_eq!(rooms.text.matches("<tr data-desk").count(), 2);
     let links = rooms.links("/spaces/nevsky?");
     assert!(links.iter().any(|link| link.contains("view=plan")));
 
@@ -47,7 +50,7 @@ async fn rooms_open_on_a_timeline_of_quarter_hours() {
     );
 
     let desks = find(&mut anna, "kind=desk&view=timeline").await;
-    assert_eq!(desks.text.matches(" name=\"c\"").count(), 4 * 14);
+    assert_eq!(desks.text.matches("<tr data-desk").count(), 4);
 }
 
 #[tokio::test]

@@ -128,7 +128,7 @@ async fn next_week_is_offered_at_a_desk_that_is_free_on_all_its_days() {
     let mut anna = Browser::signed_in(&app, ANNA).await;
     let home = anna.open("/").await;
     let page = click(&mut anna, &home, "Monday to Friday").await;
-    let offers = |desk: &str| page.text.contains(&format!("<option value=\"{desk}\""));
+    let offers = |desk: &str| page.form("/series").value("desk") == desk;
     assert_eq!((offers(&desks[0]), offers(&desks[1])), (false, true));
     let mut form = page
         .form("/series")
@@ -211,11 +211,8 @@ async fn a_week_is_not_offered_in_a_zone_whose_bookings_are_shorter() {
     let offered = async || {
         let mut anna = Browser::signed_in_as(&app, "root@example.com").await;
         let home = anna.open("/").await;
-        let page = click(&mut anna, &home, "Monday to Friday").await.text;
-        desks
-            .iter()
-            .filter(|desk| page.contains(&format!("<option value=\"{desk}\"")))
-            .count()
+        let page = click(&mut anna, &home, "Monday to Friday").await;
+        page.form("/series").value("desk").to_owned()
     };
     let before = offered().await;
     let form = admin
@@ -224,5 +221,9 @@ async fn a_week_is_not_offered_in_a_zone_whose_bookings_are_shorter() {
         .form(&zone)
         .fill("rules/longest_slots", "2");
     assert_eq!(admin.submit(&form).await.status, 303);
-    assert!((1..before).contains(&offered().await), "{before}");
+    let after = offered().await;
+    assert!(
+        before == desks[0] && after != before,
+        "{before}, then {after}"
+    );
 }

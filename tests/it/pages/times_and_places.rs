@@ -148,7 +148,7 @@ async fn members_are_told_why_a_desk_is_blocked() {
     let table = browser.open(&format!("{BOOKED}&view=table")).await;
     says(&table, "data-why>new floor</span>");
     let timeline = browser.open(&format!("{BOOKED}&view=timeline")).await;
-    says(&timeline, "title=\"new floor\"");
+    says(&browser.follow(&timeline).await, ">new floor</span>");
     let live = browser.open(&BOOKED.replace('?', "/day.json?")).await;
     assert_eq!(live.body["desks"][&desk]["why"], "new floor", "{live:?}");
     let page = Browser::new(&app).open(BOOKED).await;

@@ -369,7 +369,10 @@ async fn the_details_form_overwrites_no_newer_attendee_and_no_older_answer() {
     let page = path(&booking, "").replace("/api/v1", "");
     let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
     for expected in ["boris", "vera"] {
-        let form = anna.open(&page).await.form(&format!("{page}/details"));
+        let form = anna
+            .open(&format!("{page}/edit"))
+            .await
+            .form(&format!("{page}/move"));
         // The second time, this changes nothing.
         succeeded(
             club.call(

@@ -198,7 +198,7 @@ async fn undo_keeps_an_approval_and_a_move_out_of_approval_is_an_event() {
     let mut anna =
         crate::pages::browser::Browser::signed_in_as(&club.app, "anna@example.com").await;
     let page = path(&booking, "").replace("/api/v1", "");
-    let mut form = anna.open(&page).await.form(&format!("{page}/title"));
+    let mut form = anna.open(&page).await.form(&format!("{page}/cancel"));
     club.ask_for(&booking, span("03-11", 9, 10)).await;
     succeeded(club.call("anna", post(&path(&booking, "/cancel"))).await);
     form.action = format!("{page}/undo");
