@@ -50,7 +50,7 @@ pub(crate) fn settings(
                     label.field { span { (locale.t("room-public-link")) } input #public-link type="text" readonly value={ (ctx.origin()) (public::link(&room.space, desk.id)) }; }
                     @if !ctx.service().has_mail_server() { p.alert { (locale.t("room-public-no-mail")) " " a href="/admin/letters" { (locale.t("letters")) } } }
                 } @else if rules.public_requests.0.is_some() && desk.active { p.alert { (locale.t("room-public-teams")) } }
-                label.field { span { (locale.t("description-optional")) } textarea name="description" rows="3" { (sent.map_or(stored.clone(), |(form, _)| form.text("description"))) } }
+                label.field { span { (locale.t("description")) } textarea name="description" rows="3" { (sent.map_or(stored.clone(), |(form, _)| form.text("description"))) } }
                 input type="hidden" name="was_description" value=(stored);
                 (image_input(locale, "image", "room-photo"))
                 @if own.photo.is_some() { label.check { input type="checkbox" name="remove_photo" value="yes"; span { (locale.t("room-photo-remove")) } } }

@@ -10,7 +10,7 @@ async function makeSpace() {
   const hours = Object.fromEntries(["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map((it) => [it, [["08:00", "18:00"]]]));
   const desks = ["Alder", "Birch", "Cedar"].map((label, number) => ({ label, x: 200 + 300 * number, y: 200, kind: "room", capacity: 8 }));
   const halls = [{ name: "Ground floor", plan: { width: 1000, height: 400, walls: [], labels: [] }, zones: [], desks }];
-  const body = { name: "Atrium", time_zone: "Asia/Kolkata", slot_minutes: 30, opening_hours: hours, rules: { days_ahead: 60 }, halls };
+  const body = { slug: "atrium", name: "Atrium", time_zone: "Asia/Kolkata", slot_minutes: 30, opening_hours: hours, rules: { days_ahead: 60 }, halls };
   await api("PUT", "/admin/spaces/atrium", { token: await token(ADMIN), body });
   for (const name of COLLEAGUES) await api("PATCH", "/me", { token: await token(await somebody()), body: { display_name: name, show_on_plan: true } });
 }
