@@ -4,8 +4,8 @@ use futures_util::future::LocalBoxFuture;
 
 use super::{
     Checked, administration, bookings, changes, devices, emails, exceptions, files, front_desk,
-    invitations, managers, meetings, memberships, offers, page_offers, rights, totals, webhooks,
-    world::World,
+    invitations, managers, meetings, memberships, offers, page_offers, rights, totals, undo,
+    webhooks, world::World,
 };
 
 type Action = for<'a> fn(&'a mut World) -> LocalBoxFuture<'a, Checked>;
@@ -39,6 +39,7 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     14 changes::cancel,
     5 changes::leave_early,
     5 changes::undo,
+    6 undo::book_and_undo,
     6 front_desk::seat_and_undo,
     3 front_desk::change_address,
     8 emails::read_mail,
@@ -54,6 +55,7 @@ pub(super) const ACTIONS: &[(u64, Action)] = actions![
     10 administration::toggle_feature,
     6 administration::block,
     5 administration::change_desk,
+    3 administration::change_room,
     2 administration::bulk_cancel,
     4 administration::remove_or_restore,
     16 memberships::change_terms,

@@ -251,6 +251,17 @@ pub(super) async fn change_desk(world: &mut World) -> Checked {
     edit_floor(world, &desk, field, value).await
 }
 
+/// Gives a room rules of its own, or takes them away.
+pub(super) async fn change_room(world: &mut World) -> Checked {
+    let desk = world.pick_desk().id;
+    let [approval, public] = [(); 2].map(|()| *world.rng.pick(&[None, Some(true), Some(false)]));
+    let body = json!({"approval": approval, "public_requests": public, "description": "Bright"});
+    world
+        .call("operator", format!("PATCH /admin/desks/{desk}"), body)
+        .await
+        .map(drop)
+}
+
 pub(super) async fn rename_desk(world: &mut World) -> Checked {
     let mut desks = world.desks().into_iter();
     let desk = desks

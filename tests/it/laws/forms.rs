@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// The forms that must be reached, and must book or change something, for the walk to mean anything.
-const BOOKING_FORMS: [&str; 12] = [
+const BOOKING_FORMS: [&str; 11] = [
     "/admin/spaces/berlin/book",
     "/admin/today",
     "/bookings",
@@ -25,7 +25,6 @@ const BOOKING_FORMS: [&str; 12] = [
     "/desks/ID/check-in",
     "/groups",
     "/series",
-    "/series/ID/change",
     "/spaces/berlin/for-team",
     "/spaces/berlin/guest",
     "/waitlist",
@@ -93,6 +92,7 @@ impl World {
             format!("/series/{}", series["id"].as_str().expect("an id")),
             at("book", &room, "03-18"),
             at("book", &room, "03-12") + &format!("&moving={moving}"),
+            at("again", &room, "03-19"),
             at("together", &desk, "03-18"),
             at("wait", &desk, "03-16"),
             format!("/bookings/{moving}/edit"),
@@ -196,9 +196,12 @@ fn fill(html: &str, is_thorough: bool, typed: &mut Vec<String>) -> Form {
         };
         let mark = format!("Typed{}x", typed.len());
         let value = match kind.unwrap_or("text") {
-            "checkbox" | "radio" if has("checked") => {
-                attribute(tag, "value").unwrap_or("on").to_owned()
+            "checkbox" if has("checked") => {
+                let value = attribute(tag, "value").unwrap_or("on");
+                form.fields.push((name.to_owned(), value.to_owned()));
+                continue;
             }
+            "radio" if has("checked") => attribute(tag, "value").unwrap_or("on").to_owned(),
             "date" if name == "date" && is_thorough => OTHER_DAY.to_owned(),
             _ if !form.value(name).is_empty() => continue,
             // The sheet shows a guest's fields only when it is for a guest.
@@ -207,7 +210,9 @@ fn fill(html: &str, is_thorough: bool, typed: &mut Vec<String>) -> Form {
             }
             "time" if name.starts_with("end") => "20:00".to_owned(),
             _ if ["user", "host"].contains(&name) => email("bo"),
-            "text" if name != "email" && (is_thorough || has("required")) => {
+            "text"
+                if name != "email" && (is_thorough || has("required") || name == "guest/name") =>
+            {
                 typed.push(mark.clone());
                 mark
             }
@@ -215,7 +220,10 @@ fn fill(html: &str, is_thorough: bool, typed: &mut Vec<String>) -> Form {
         };
         form = form.fill(name, &value);
     }
-    if is_thorough && form.value("every") == "once" {
+    if is_thorough && form.value("scope") == "one" {
+        form = form.fill("scope", "later");
+    }
+    if is_thorough && form.value("every") == "once" && form.value("for") != "guest" {
         form = form.fill("every", "week");
     }
     form
@@ -280,10 +288,8 @@ async fn send(
             "books another day than it shows",
         );
     }
-    let is_new = !changed.is_empty()
-        && action != "/bookings/ID/move"
-        && action != "/bookings/ID/undo"
-        && action != "/series/ID/change";
+    let is_new =
+        !changed.is_empty() && action != "/bookings/ID/move" && action != "/bookings/ID/undo";
     let is_excused = name == "desk" || action.ends_with("for-team") || action.ends_with("title");
     if is_new && !is_excused || action == "/waitlist" {
         require(

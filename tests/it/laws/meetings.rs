@@ -1,8 +1,11 @@
 //! Approval, attendees, visitors, requests from the public and changes of a series, held to laws 1 and 6.
 
 use mesto_booking::{
-    bookings::booking::Booking, instant::HOUR_MS, meetings::approval::Approval, query,
-    spaces::layout::DeskKind,
+    bookings::booking::Booking,
+    instant::HOUR_MS,
+    meetings::approval::Approval,
+    query,
+    spaces::layout::{Desk, DeskKind},
 };
 use serde_json::{Value, json};
 
@@ -67,7 +70,13 @@ pub(super) fn check_approvals(world: &mut World) -> Checked {
 }
 
 pub(super) fn needs_approval(world: &World, booking: &Booking) -> bool {
-    world.has(Feature::Approval) && booking.space == world.space().id
+    let desk = world.app.look(|store| query::desk(store, booking.desk));
+    is_approved_by_staff(world, &desk.expect("a booked desk stays"))
+}
+
+pub(super) fn is_approved_by_staff(world: &World, desk: &Desk) -> bool {
+    let own = desk.room().and_then(|it| it.approval);
+    own.unwrap_or(world.has(Feature::Approval) && desk.space == world.space().id)
 }
 
 pub(super) async fn decide(world: &mut World) -> Checked {
@@ -233,7 +242,9 @@ pub(super) async fn ask_as_outsider(world: &mut World) -> Checked {
     else {
         return Ok(());
     };
-    let is_open = world.has(Feature::PublicRequests) && desk.kind() == DeskKind::Room;
+    let own = desk.room().and_then(|it| it.public_requests);
+    let is_open =
+        own.unwrap_or(world.has(Feature::PublicRequests)) && desk.kind() == DeskKind::Room;
     Law::Rights.require(
         is_open,
         "the public asks for a place that is not open to it",

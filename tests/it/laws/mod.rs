@@ -30,6 +30,7 @@ mod private_text;
 mod rights;
 mod terms;
 mod totals;
+mod undo;
 mod uses;
 mod webhooks;
 mod world;

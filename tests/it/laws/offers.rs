@@ -7,9 +7,7 @@ use mesto_booking::{Interval, instant::MINUTE_MS, spaces::layout::Desk};
 use serde_json::{Value, json};
 
 use super::{
-    Checked, Law, changes,
-    features::Feature,
-    uses,
+    Checked, Law, changes, meetings, uses,
     world::{VISITOR, World, email, instant, items, merged, span, text},
 };
 use crate::api::fixture::Response;
@@ -107,9 +105,8 @@ pub(super) async fn book_at(world: &mut World, desk: &Desk, interval: Interval) 
     let response = world.call(who, "POST /bookings", body.clone()).await?;
     check_agreement(&dry, &response)?;
     uses::check(world, &dry, &response)?;
-    let must_ask = world.has(Feature::Approval)
-        && desk.space == world.space().id
-        && !world.manages_space(who, desk.space);
+    let must_ask =
+        meetings::is_approved_by_staff(world, desk) && !world.manages_space(who, desk.space);
     let holds =
         !response.status.is_success() || must_ask == (response.body["approval"] == "pending");
     Law::Rights.require(

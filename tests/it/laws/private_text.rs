@@ -39,7 +39,7 @@ const OTHERS: [&str; 6] = [
     "attendee",
     "member",
 ];
-const MAX_PAGES: usize = 120;
+const MAX_PAGES: usize = 160;
 
 struct Marked {
     club: Club,
@@ -207,8 +207,18 @@ impl Marked {
             "/spaces/berlin/people?date=2026-03-03",
         ];
         let mut open = Vec::from_iter(starts.map(str::to_owned));
+        let room = &self.club.room;
+        for view in ["day", "week", "month", "mine"] {
+            let query = format!("date=2026-03-03&view={view}");
+            open.push(format!("/desks/{room}?{query}"));
+            for filter in ["kind=room", "kind=desk", &format!("desk={room}")] {
+                let paths = ["calendar", "calendar/day.json"];
+                open.extend(paths.map(|it| format!("/spaces/berlin/{it}?{query}&{filter}")));
+            }
+        }
         for id in &self.ids {
             open.extend(["bookings", "series", "groups"].map(|kind| format!("/{kind}/{id}")));
+            open.push(format!("/bookings/{id}/edit"));
         }
         let mut shapes = BTreeSet::new();
         for number in 0..MAX_PAGES {

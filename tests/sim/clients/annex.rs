@@ -125,7 +125,9 @@ impl Client {
             .await?;
         self.propose(Command::UndoBooking { since, booking })
             .await?;
-        // The operator has not made it, so this is refused.
+        let body = json!({"desk": desks[1], "starts_at": instant(next + 1), "user": email});
+        let made = self.order(post("bookings", body)).await?.body;
+        let booking = text(&made, "id").parse().ok()?;
         self.propose(Command::UndoCreation {
             since: Since,
             booking,

@@ -107,6 +107,10 @@ impl Client {
         let Annex { slug, desks, .. } = self
             .rooms(json!({"public_requests": true, "check_in": check_in}))
             .await?;
+        // One room is open to the public by the space's rule, and the other by its own.
+        let own = json!({"public_requests": true, "description": "By the river"});
+        self.order(call("PATCH", &format!("admin/desks/{}", desks[1])).body(own))
+            .await?;
         let links = [
             self.ask_for(&slug, &desks[0], SLOT).await?,
             self.ask_for(&slug, &desks[0], SLOT).await?,
@@ -238,7 +242,7 @@ impl Client {
         }
         let press =
             |button: &str| Request::new("POST", routes::PRESS).body(json!([display, button]));
-        for button in ["Book", "Extend", "End"] {
+        for button in ["Book", "Undo", "Book", "Extend", "End"] {
             self.body_of(press(button)).await?;
             self.switch();
         }
