@@ -341,6 +341,11 @@ impl Entry<'_> {
         let id = draft.id.unwrap_or_else(|| self.make_desk(hall));
         let old = keys::DESK.get(self.store, id);
         let desk = Desk::from_draft(id, (hall.space, hall.id), draft, old.as_ref());
+        if desk.room().is_some()
+            && let Some(own) = keys::zone_rules::of_desk(self.store, &desk)
+        {
+            self.prepare_for_requests(own.limits(Rules::default()));
+        }
         self.save_desk(&desk, old.as_ref());
         id
     }

@@ -6,7 +6,7 @@ use super::{
     desk_kind::{DeskKind, MAX_CAPACITY, MIN_DESK_SIDE, Size},
     layout::{MAX_FEATURES, MAX_PLAN_SIDE, Plan, Point, check},
     removal::Archived,
-    room::Room,
+    room::{Room, RoomChange},
 };
 use crate::{
     format::Added,
@@ -83,6 +83,8 @@ pub struct DeskSpec {
     pub capacity: Added<7, Option<u16>>,
     /// `Some(None)` restores the usual size of the kind.
     pub size: Added<7, Option<Size>>,
+    /// Its photo is ignored.
+    pub room: Added<9, Box<RoomChange>>,
 }
 
 impl Desk {
@@ -99,6 +101,7 @@ impl Desk {
             kind,
             capacity,
             size,
+            room,
         } = draft.spec;
         let kind = kind.0.or(old.map(Desk::kind)).unwrap_or_default();
         Desk {
@@ -117,7 +120,7 @@ impl Desk {
             version: old.map_or(0, |old| old.version) + 1,
             archived: Added(None),
             assignment: Added(old.and_then(|old| old.assignment.0.clone())),
-            room: Added(old.and_then(|old| old.room.0.clone())),
+            room: Added(room_after(old, room.0.as_deref())),
         }
     }
 
@@ -229,11 +232,24 @@ impl DeskSpec {
             kind,
             capacity,
             size,
+            room,
         } = self;
         drop_if_equal(kind, &old.map(Desk::kind).unwrap_or_default());
         drop_if_equal(capacity, &old.and_then(|old| old.capacity.0));
         drop_if_equal(size, &old.and_then(|old| old.size.0));
+        room.0
+            .take_if(|it| room_after(old, Some(it)) == room_after(old, None));
     }
+}
+
+fn room_after(old: Option<&Desk>, change: Option<&RoomChange>) -> Option<Box<Room>> {
+    let old = old.and_then(|it| it.room.0.clone());
+    let Some(change) = change else { return old };
+    let new = old.unwrap_or_default().changed(RoomChange {
+        photo: None,
+        ..change.clone()
+    });
+    (new != Room::default()).then(|| Box::new(new))
 }
 
 fn drop_if_equal<const FORMAT: u32, T: PartialEq>(change: &mut Added<FORMAT, T>, stored: &T) {

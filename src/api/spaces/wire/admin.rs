@@ -68,17 +68,8 @@ impl DeskSwitch {
     /// The change of what only a room has.
     pub fn of_room(&self) -> Result<RoomChange, Failure> {
         let mut fields = Fields::new();
-        let description = self.description.as_ref().map(|text| {
-            let text = text
-                .as_deref()
-                .filter(|it| !mesto_service::text::clean(it).is_empty());
-            text.and_then(|it| fields.text("/description", it))
-        });
-        fields.finish(Some(RoomChange {
-            description,
-            photo: None,
-            approval: self.approval,
-            public_requests: self.public_requests,
-        }))
+        let rules = [self.approval, self.public_requests];
+        let change = super::desk::room_change(&mut fields, "", self.description.as_ref(), rules);
+        fields.finish(Some(change))
     }
 }

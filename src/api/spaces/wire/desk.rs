@@ -4,7 +4,10 @@ use std::collections::BTreeSet;
 
 use mesto_booking::{
     format::Added,
-    spaces::layout::{Desk, DeskDraft, DeskSpec, FloorDesk, Hall, Point, Size},
+    spaces::{
+        layout::{Desk, DeskDraft, DeskSpec, FloorDesk, Hall, Point, Size},
+        room::RoomChange,
+    },
     text::Amenity,
 };
 use mesto_service::{
@@ -60,6 +63,18 @@ macro_rules! desk_document {
             #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
             #[schema(value_type = Option<SizeBody>)]
             pub size: Option<Option<SizeBody>>,
+            /// A room's description. If it is left out, it stays as it is; `null` removes it.
+            #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+            #[schema(value_type = Option<String>, max_length = 500)]
+            pub description: Option<Option<String>>,
+            /// A room's own rule `approval`. If it is left out, it stays as it is; `null` is that of its zone or space.
+            #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+            #[schema(value_type = Option<bool>)]
+            pub approval: Option<Option<bool>>,
+            /// Likewise the rule `public_requests`.
+            #[serde(default, deserialize_with = "given", skip_serializing_if = "Option::is_none")]
+            #[schema(value_type = Option<bool>)]
+            pub public_requests: Option<Option<bool>>,
             /// Whether it can be booked.
             #[serde(default = "yes")]
             #[schema(default = true)]
@@ -98,7 +113,9 @@ macro_rules! desk_document {
                     Some(kind) => Some(fields.parse(&format!("{at}/kind"), kind)?),
                     None => None,
                 };
+                let room = room_change(fields, at, self.description.as_ref(), [self.approval, self.public_requests]);
                 let spec = DeskSpec {
+                    room: Added((room != RoomChange::default()).then(|| Box::new(room))),
                     kind: Added(kind),
                     capacity: Added(self.capacity),
                     size: Added(self.size.map(|size| size.map(SizeBody::parse))),
@@ -125,6 +142,25 @@ desk_document! {
     FloorDeskDocument,
     id: "The desk to change; left out for a new one.",
     zone: "Its zone, if it has one: the id of one of this document's zones, or the name, which a new zone has only.",
+}
+
+/// The change of a room at the pointer `at`, from its description and its rules `approval` and `public_requests`.
+pub(super) fn room_change(
+    fields: &mut Fields,
+    at: &str,
+    description: Option<&Option<String>>,
+    [approval, public_requests]: [Option<Option<bool>>; 2],
+) -> RoomChange {
+    let description = description.map(|text| {
+        let text = text.as_deref().filter(|it| !text::clean(it).is_empty());
+        text.and_then(|it| fields.text(&format!("{at}/description"), it))
+    });
+    RoomChange {
+        description,
+        photo: None,
+        approval,
+        public_requests,
+    }
 }
 
 fn yes() -> bool {
@@ -157,6 +193,7 @@ impl DeskDocument {
 
     pub(super) fn show(hall: &Hall, desk: &Desk) -> Self {
         let zone = hall.zones.iter().find(|zone| Some(zone.id) == desk.zone);
+        let room = desk.room().cloned().unwrap_or_default();
         Self {
             label: desk.label.to_string(),
             x: desk.at.x,
@@ -167,6 +204,9 @@ impl DeskDocument {
             kind: desk.kind.0.map(|kind| kind.name().to_owned()),
             capacity: desk.capacity.0.map(Some),
             size: desk.size.0.map(SizeBody::show).map(Some),
+            description: room.description.map(String::from).map(Some),
+            approval: room.approval.map(Some),
+            public_requests: room.public_requests.map(Some),
             active: desk.active,
         }
     }
