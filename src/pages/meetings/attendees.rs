@@ -41,6 +41,7 @@ pub(crate) async fn of_form(
         form.text("colleague")
     ));
     let mut picked = Vec::new();
+    let mut names = Vec::from_iter(entries.iter().filter_map(|it| it.name.clone()));
     for (number, entry) in entries.iter_mut().enumerate().take(MAX_ATTENDEES) {
         let is_new = |name: &&String| listed.iter().all(|it| it.label() != *name);
         let Some(name) = entry
@@ -54,7 +55,16 @@ pub(crate) async fn of_form(
         if let Some((name, address)) =
             picker::member_named(ctx, &format!("/attendees/{number}"), name).await?
         {
-            (entry.name, entry.email) = (Some(name), Some(address.to_string()));
+            // Without their addresses, namesakes are told apart by a number.
+            if let Some(own) = names.iter().position(|it| Some(it) == entry.name.as_ref()) {
+                names.remove(own);
+            }
+            let numbered = (2..=MAX_ATTENDEES).map(|it| format!("{name} ({it})"));
+            let name = std::iter::once(name.clone())
+                .chain(numbered)
+                .find(|it| !names.contains(it));
+            names.extend(name.clone());
+            (entry.name, entry.email) = (name, Some(address.to_string()));
             picked.push(address);
         }
     }

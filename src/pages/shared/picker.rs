@@ -101,8 +101,15 @@ pub(crate) async fn suggestions(ctx: PageContext, RawQuery(query): RawQuery) -> 
                 person.name.clone()
             }
         };
-        let line = if namesakes.len() > 1 {
-            format!("{} ({})", person.name, person.id)
+        // The reader of pasted lists takes these for punctuation.
+        let plain = person.name.replace(
+            [
+                '"', '\'', '“', '”', '<', '>', '(', ')', '[', ']', ',', ';', ':', '@',
+            ],
+            "",
+        );
+        let line = if namesakes.len() > 1 || plain != person.name {
+            format!("{plain} ({})", person.id)
         } else {
             person.name.clone()
         };

@@ -65,7 +65,15 @@ impl Entry<'_> {
         let listed = query::attendees(self.store, booking);
         let mut next = listed.last().map_or(0, |it| it.number.wrapping_add(1));
         for person in people {
-            let old = listed.iter().find(|it| it.person.is(&person));
+            // A name alone does not bring back a picked member, who may have a namesake.
+            let is_gone = |it: &Attendee| {
+                it.state == Attendance::Removed
+                    && it.person.is_picked.0.is_some()
+                    && person.email.is_none()
+            };
+            let old = listed
+                .iter()
+                .find(|it| it.person.is(&person) && !is_gone(it));
             // A picked member who is listed again keeps their address, and it stays hidden.
             let picked = old
                 .map(|it| &it.person)
