@@ -240,6 +240,7 @@ fn booking_main(
                 (crate::admin::statements::waive::on_booking_page(ctx, &placed.shown.details))
                 (related_links)
                 (running::actions(ctx, placed, day.now))
+                @if note.is_none() && booking.series.is_none() && booking.group.is_none() { (undo::button(ctx, booking)) }
                 @if status == BookingStatus::Active {
                     @if !is_archived && !is_hidden {
                         @let id = if asked.is_missing(&placed.shown.details) { "details-answer" } else if asked.is_room { "sheet-edit-meeting" } else { "sheet-edit" };

@@ -1,7 +1,5 @@
 //! The page of a series: its bookings and people, and cancelling some or all.
 
-use std::collections::BTreeMap;
-
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_api::{
@@ -22,12 +20,10 @@ use mesto_service::{
 use super::{
     group_page::is_open,
     row,
-    series_change::{change_form, desks_like},
-    sheet::repeat::in_the_way,
+    sheet::{later_dates, repeat::in_the_way},
 };
 use crate::{
     PageError, PageResult,
-    meetings::details::Asked,
     shared::{
         calls::{read, write},
         context::PageContext,
@@ -41,9 +37,9 @@ use crate::{
 };
 
 /// A form that was refused.
-pub(super) struct Refused<'a> {
-    pub(super) form: &'a Form,
-    pub(super) problem: Problem,
+struct Refused<'a> {
+    form: &'a Form,
+    problem: Problem,
     parts: Vec<RefusedPart>,
 }
 
@@ -70,16 +66,6 @@ async fn page(
     let placed = service.with_places(bookings).await?;
     let now = Instant::from_ms(service.now_ms());
     let open = Vec::from_iter(placed.iter().filter(|placed| is_open(placed, now)));
-    let desks = match open.first() {
-        Some(next) => desks_like(ctx, next).await,
-        None => Vec::new(),
-    };
-    // One desk of each zone stands for its rules.
-    let zones = BTreeMap::from_iter(desks.iter().map(|it| (it.zone, it.id)));
-    let mut may_need_approval = false;
-    for desk in zones.into_values() {
-        may_need_approval |= Asked::at(ctx, desk).await.needs_approval;
-    }
     // The URL may be revisited later, so show the note only if it is still true.
     let note = note.filter(|it| {
         *it == "cancelled" || matches!(*it, "booked" | "changed" | "partly") && !open.is_empty()
@@ -101,7 +87,9 @@ async fn page(
         @else { (alert(ctx, problem)) }
         @if let Some(refused) = refused { (in_the_way(ctx, &refused.parts)) }
         @if !open.is_empty() {
-            div.series-edit { (change_form(ctx, &series, (&open, &desks), may_need_approval, refused)) (holiday_form(ctx, id, refused)) }
+            div.series-edit { @if let Some(next) = open.iter().map(|it| &it.shown.details.booking).find(|it| it.interval.starts() > now) {
+                a.button href=(later_dates::link(next.id)) { (locale.t("series-change")) }
+            } (holiday_form(ctx, id, refused)) }
         }
         ol.bookings { @for placed in &placed { (row(ctx, placed, now)) } }
         div.actions {
@@ -116,10 +104,9 @@ async fn page(
 }
 
 /// An input with its name, type and message, which shows what was sent.
-pub(super) fn input(
+fn input(
     ctx: &PageContext,
     (name, kind, label): (&str, &str, &str),
-    required: bool,
     refused: Option<&Refused<'_>>,
 ) -> Markup {
     let input = Input {
@@ -129,7 +116,7 @@ pub(super) fn input(
         complete: "off",
         value: refused.map(|it| it.form.text(name)).unwrap_or_default(),
         hint: None,
-        required,
+        required: true,
     };
     html! { div { (input.show(ctx, refused.map(|it| &it.problem))) } }
 }
@@ -141,8 +128,8 @@ fn holiday_form(ctx: &PageContext, id: SeriesId, refused: Option<&Refused<'_>>) 
             form.stack method="post" action={ "/series/" (id) "/cancel" } data-send {
                 (ctx.hidden_fields())
                 div.columns {
-                    (input(ctx, ("from", "date", "series-holiday-first"), true, refused))
-                    (input(ctx, ("until", "date", "series-holiday-last"), true, refused))
+                    (input(ctx, ("from", "date", "series-holiday-first"), refused))
+                    (input(ctx, ("until", "date", "series-holiday-last"), refused))
                 }
                 button.danger { (ctx.locale.t("series-holiday-confirm")) }
             }

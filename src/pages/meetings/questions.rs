@@ -90,6 +90,18 @@ pub(crate) fn differ(
     given.any(|(key, value)| as_text(locale, Some(&value)) != as_text(locale, stored.get(&key)))
 }
 
+/// The answers to these questions as their fields show them, each with its key.
+pub(crate) fn as_lines(locale: &Locale, questions: &[Question], answers: &GivenAnswers) -> String {
+    let line = |it: &Question| {
+        format!(
+            "{}={}\n",
+            it.key,
+            as_text(locale, answers.get(it.key.as_str()))
+        )
+    };
+    questions.iter().map(line).collect()
+}
+
 fn as_text(locale: &Locale, answer: Option<&Value>) -> String {
     match answer {
         Some(Value::String(text)) => text.clone(),

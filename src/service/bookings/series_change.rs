@@ -77,8 +77,10 @@ pub struct SeriesEdit {
     pub end_minute: Option<u16>,
     /// `Some(None)` removes the titles.
     pub title: Option<Option<Title>>,
-    /// All answers from now on.
+    /// Answers to the questions that a new desk adds.
     pub answers: Option<GivenAnswers>,
+    /// Whether `answers` are instead all answers from now on.
+    pub replaces_answers: bool,
     pub description: Option<Option<Description>>,
     /// All attendees from now on.
     pub attendees: Option<Vec<Person>>,
@@ -356,7 +358,7 @@ fn answers_of(
     let space = space_at(view, desk)?;
     let asking = Asking::of(channel, caller, Some(old.booking.user), space.id);
     let questions = space.details.questions();
-    if let (Channel::Api, Some(given)) = (channel, &edit.answers) {
+    if let Some(given) = edit.answers.as_ref().filter(|_| edit.replaces_answers) {
         return resolve(questions, given, asking);
     }
     let (given, asking) = (

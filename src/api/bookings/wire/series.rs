@@ -404,6 +404,7 @@ impl SeriesChangeRequest {
             minute
         };
         let edit = SeriesEdit {
+            replaces_answers: self.answers.is_some(),
             answers: self.answers.clone(),
             start_minute: minute("/start_time", self.start_time.as_deref(), 24 * 60 - 1),
             end_minute: minute("/end_time", self.end_time.as_deref(), 24 * 60),

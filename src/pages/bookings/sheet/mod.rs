@@ -3,8 +3,10 @@
 //!
 //! Several addresses lead to it, and differ only in what it starts with. Every field is in one form, so nothing typed is lost on the way.
 
+pub(crate) mod later_dates;
 mod place;
 pub(crate) mod repeat;
+mod stale;
 mod submit;
 mod view;
 mod whom;
@@ -12,10 +14,11 @@ mod whom;
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
 use mesto_booking::{
+    bookings::group_and_series::Series,
     ids::BookingId,
     spaces::layout::{Desk, Space},
 };
-use mesto_service::bookings::my_bookings::BookingWithPlace;
+use mesto_service::{Failure, bookings::my_bookings::BookingWithPlace};
 
 pub(crate) use self::whom::{guest_inputs, info_of};
 use crate::{
@@ -72,6 +75,8 @@ struct Sheet<'a> {
     form: Form,
     /// The booking that is changed.
     old: Option<BookingWithPlace>,
+    /// Its series, if that can be changed from this booking on.
+    series: Option<Series>,
 }
 
 impl<'a> Sheet<'a> {
@@ -92,6 +97,16 @@ impl<'a> Sheet<'a> {
             ),
             _ => None,
         };
+        let booking = old.as_ref().map(|it| &it.shown.details.booking);
+        let upcoming = booking.filter(|it| it.interval.starts().as_ms() > service.now_ms());
+        let series = match upcoming.and_then(|it| it.series) {
+            Some(id) => match read(|consistency| service.series(&caller, consistency, id)).await {
+                Ok(found) => Some(found.indexed.value.series),
+                Err(Failure::NotFound(_)) => None,
+                Err(failure) => return Err(failure.into()),
+            },
+            None => None,
+        };
         let mut space = space.or_else(|| form.optional("space"));
         if let (None, Ok(desk)) = (&space, form.text("desk").parse()) {
             let place = service
@@ -110,6 +125,7 @@ impl<'a> Sheet<'a> {
             space,
             form,
             old,
+            series,
         })
     }
 }
@@ -174,12 +190,16 @@ pub(crate) async fn for_team(
     open(&ctx, Entry::Team, space, query).await
 }
 
-pub(crate) async fn edit(ctx: PageContext, Path(id): Path<String>) -> PageResult {
+pub(crate) async fn edit(
+    ctx: PageContext,
+    Path(id): Path<String>,
+    RawQuery(query): RawQuery,
+) -> PageResult {
     let sheet = Sheet::new(
         &ctx,
         Entry::Change(booking_id(&id)?),
         None,
-        Form::of_query(&ctx, ""),
+        Form::of_query(&ctx, &query.unwrap_or_default()),
     );
     sheet.await?.show(None).await
 }
@@ -243,7 +263,7 @@ pub(super) fn has_typed_text(form: &Form) -> bool {
 pub(super) fn typed_fields(form: &Form) -> Markup {
     let is_kept = |name: &str| {
         TEXTS.contains(&name)
-            || ["version", "answered", BACK].contains(&name)
+            || ["version", "answered", "for", "every", stale::WAS, BACK].contains(&name)
             || name.starts_with(ANSWER_PREFIX)
     };
     html! { @for (name, value) in form.pairs().filter(|(name, _)| is_kept(name)) { input type="hidden" name=(name) value=(value); } }

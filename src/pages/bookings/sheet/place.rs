@@ -19,11 +19,12 @@ use mesto_service::{
     bookings::booking::NewBooking,
     spaces::{
         day::{Cell, Day, WhichDay},
+        local_time::LocalTime,
         schedule::{Slot, at_clock},
     },
 };
 
-use super::Sheet;
+use super::{Sheet, submit::DRAGGED};
 use crate::{
     bookings::running::kept_start,
     shared::{
@@ -38,6 +39,8 @@ use crate::{
 
 /// The length that a desk is offered for at first. A room is offered for an hour.
 const USUAL_LENGTH_MS: u64 = 8 * HOUR_MS;
+/// A dragged booking of this length or more keeps its times on the clock, and a shorter one keeps its length.
+const LONG_MS: u64 = 12 * HOUR_MS;
 
 /// A day with the desks of one kind, and the desk and time that are chosen on it.
 pub(super) struct Place {
@@ -59,7 +62,18 @@ impl Sheet<'_> {
             at_clock(zone, date.parse().ok()?, parse_minute(time.get(..5)?)?)
         };
         if let Some(start) = local("local_start") {
-            return (Some(start), local("local_end"));
+            let dragged = self.old.as_ref().filter(|_| self.form.has(DRAGGED));
+            let Some(old) = dragged.map(|it| it.shown.details.booking.interval) else {
+                return (Some(start), local("local_end"));
+            };
+            // Where the clocks change, a time on the clock names no moment, or two.
+            let clock = |at| (dates::local_date(at, zone), LocalTime::of(at, zone).minute);
+            let stays = clock(start) == clock(old.starts());
+            let start = if stays { old.starts() } else { start };
+            let keeps_length =
+                self.form.text(DRAGGED) == "move" && (stays || old.length_ms() < LONG_MS);
+            let end = keeps_length.then(|| start.plus_ms(old.length_ms()));
+            return (Some(start), end.or_else(|| local("local_end")));
         }
         let [start, end] =
             ["starts_at", "ends_at"].map(|name| links::instant_in_query(&self.form.text(name)));
@@ -81,6 +95,14 @@ impl Sheet<'_> {
         let cells = BTreeSet::from_iter(cells);
         let (desk, first) = *cells.first()?;
         Some((desk, first, cells.iter().rfind(|(own, _)| *own == desk)?.1))
+    }
+
+    /// The time of an address that names it as the floor plan's does.
+    fn time_of_plan(&self) -> Option<DayParams> {
+        let names = ["date", "from", "to", "end_day", "all_day"];
+        let query = links::with_given("", names.map(|it| (it, self.form.text(it))));
+        let params = DayParams::parse(query.trim_start_matches('?'));
+        (params.from.is_some() || params.all_day).then_some(params)
     }
 
     /// The booking that a sent form asks for.
@@ -146,7 +168,9 @@ impl Sheet<'_> {
         let date = start
             .map(|it| dates::local_date(it, zone))
             .or_else(|| date_bar::date_in(&|name| self.form.text(name)));
-        let nights = start.zip(end).map_or(0, |(from, to)| {
+        let of_plan = self.time_of_plan().filter(|_| start.is_none());
+        let nights = of_plan.as_ref().map_or(0, |it| it.end_day);
+        let nights = start.zip(end).map_or(nights, |(from, to)| {
             DayParams::at(TimeRange { from, to }, zone).end_day
         });
         let which = (date.map_or(WhichDay::Next, WhichDay::On), nights);
@@ -180,6 +204,9 @@ impl Sheet<'_> {
             (desk, end) = (None, None);
         }
         day.offer_times_of(|it| it.kind() == kind);
+        if let Some(time) = of_plan.and_then(|it| TimeRange::of(&it, day)) {
+            (start, end) = (Some(time.from), Some(time.to));
+        }
         let is_named = desk.is_some() && start.is_some() && end > start;
         let mut chosen = choose(day, kind, desk, (start, end));
         if let Some((desk, time)) = &mut chosen {

@@ -39,10 +39,9 @@ impl Sheet<'_> {
     /// The name of the form's repeat option; `None` for a single booking.
     pub(super) fn every(&self) -> Option<String> {
         let usual = (self.entry == Entry::Repeat).then(|| "week".to_owned());
-        self.form
-            .optional("every")
-            .or(usual)
-            .filter(|it| it != ONCE && self.old.is_none())
+        self.form.optional("every").or(usual).filter(|it| {
+            it != ONCE && self.old.is_none() && self.whom() != super::whom::Whom::Guest
+        })
     }
 
     /// Whether a weekday, counted from Monday, is ticked in a series that begins on `first`. While only the weekday of the date is
@@ -110,7 +109,7 @@ impl Sheet<'_> {
             .optional("until")
             .is_none_or(|it| it == self.form.text("usual_until"));
         html! { @if self.old.is_none() {
-            fieldset.chips data-applies { legend { (locale.t("series-every")) }
+            fieldset.chips.every data-applies { legend { (locale.t("series-every")) }
                 @for name in [ONCE].into_iter().chain(FREQUENCIES.map(|(name, ..)| name)) {
                     label.chip { input type="radio" name="every" value=(name) checked[name == chosen]; span { (locale.t(&format!("series-every-{name}"))) } }
                 }

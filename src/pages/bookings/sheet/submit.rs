@@ -42,7 +42,7 @@ pub(super) const ALLOW_OVERAGE: &str = "allow_overage";
 /// The field that says for which booking the sheet has shown its overage.
 pub(super) const SEEN: &str = "overage_of";
 /// The field of a move by dragging, which is answered on the calendar.
-const DRAGGED: &str = "dragged";
+pub(super) const DRAGGED: &str = "dragged";
 
 impl Sheet<'_> {
     pub(super) async fn submit(mut self) -> PageResult {
@@ -72,7 +72,10 @@ impl Sheet<'_> {
         };
         let result = match (wanted.clone(), &self.old) {
             (Err(failure), _) => Err(failure),
-            (Ok(wanted), Some(old)) => self.change(&caller, old, wanted).await,
+            (Ok(wanted), Some(old)) => match self.changed_series() {
+                Some(series) => self.change_series(&caller, series, old, wanted).await,
+                None => self.change(&caller, old, wanted).await,
+            },
             (Ok(wanted), None) => {
                 self.create(&caller, space.as_ref().zip(rights.as_ref()), wanted)
                     .await
@@ -90,9 +93,13 @@ impl Sheet<'_> {
     /// Names a booking, as far as its overage depends on it.
     pub(super) fn fingerprint(&self, desk: DeskId, time: TimeRange, dates: &[LocalDate]) -> String {
         let all = format!(
-            "{desk} {time:?} {dates:?} {:?} {}",
+            "{desk} {time:?} {dates:?} {} {:?} {}",
+            self.changed_series().is_some(),
             self.whom(),
-            self.form.text("user")
+            self.form
+                .optional("user")
+                .filter(|_| self.whom() == Whom::Member)
+                .unwrap_or_default()
         );
         blake3::hash(all.as_bytes()).to_hex()[..16].to_owned()
     }
@@ -146,13 +153,6 @@ impl Sheet<'_> {
             .zip(wanted.user)
             .and_then(|((_, rights), user)| rights.name_in_team(user));
         if let Some((every, (space, _))) = self.every().zip(place) {
-            if info.guest.is_some() {
-                return Err(Failure::field(
-                    "/every",
-                    "guest_repeats",
-                    "a guest's booking cannot repeat",
-                ));
-            }
             let series = NewSeries {
                 info,
                 answers,
@@ -229,7 +229,11 @@ impl Sheet<'_> {
     }
 
     /// The details in which the form differs from the booking. One that the form has no field for stays.
-    async fn edit(&self, old: &BookingWithPlace, desk: DeskId) -> Result<DetailsEdit, Failure> {
+    pub(super) async fn edit(
+        &self,
+        old: &BookingWithPlace,
+        desk: DeskId,
+    ) -> Result<DetailsEdit, Failure> {
         let (ctx, form, old) = (self.ctx, &self.form, &old.shown.details);
         let title = form
             .has("title")
@@ -417,8 +421,10 @@ impl Sheet<'_> {
         }
         let is_about_place =
             matches!(failure, Failure::Refused(_)) && problem.code() != Code::OverCapacity;
-        let is_own_single = self.whom() == Whom::Me && self.every().is_none();
-        let is_stale = problem.code() == Code::VersionMismatch && super::has_typed_text(&self.form);
+        let is_own_single =
+            self.whom() == Whom::Me && self.every().is_none() && self.changed_series().is_none();
+        let is_stale = problem.code() == Code::VersionMismatch
+            && (super::has_typed_text(&self.form) || self.changed_series().is_some());
         if is_stale {
             // The typed text is kept, and is sent again over the booking as it is now.
             let old = ctx.service().booking_with_place(
@@ -427,7 +433,7 @@ impl Sheet<'_> {
                 self.moving().ok_or(Failure::NotFound("booking"))?,
             );
             self.old = Some(old.await?.value);
-            self.form.remove("version");
+            self.keep_only_edits(wanted).await;
         } else if let Some(wanted) = wanted.filter(|_| is_about_place && is_own_single) {
             let named = (
                 wanted.desk.to_string(),

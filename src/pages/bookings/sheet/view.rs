@@ -81,6 +81,13 @@ impl Sheet<'_> {
         let (ctx, space) = (self.ctx, self.read_space().await?);
         let rights = self.rights(&space).await?;
         self.offer_working_week().await?;
+        if let Some(parts) = self
+            .present_parts()
+            .await
+            .filter(|_| !self.form.has("version"))
+        {
+            self.form.set(super::stale::WAS, parts);
+        }
         let place = self.place(&space).await?;
         for (interval, zone) in refused
             .iter()
@@ -118,7 +125,12 @@ impl Sheet<'_> {
             crate::admin::book_for::page(ctx, title, &main)
         } else {
             let membership = crate::memberships::summary(ctx, Some(Month::of(day.date))).await?;
-            Page::new(title, NavItem::Find, html! { (main) (membership) })
+            let section = if shown.asked.is_room {
+                NavItem::Calendar
+            } else {
+                NavItem::Find
+            };
+            Page::new(title, section, html! { (main) (membership) })
         };
         let status = refused
             .map(|it| it.problem.code().status())
@@ -169,8 +181,9 @@ impl Sheet<'_> {
         time: TimeRange,
     ) -> Result<Vec<Use>, Problem> {
         let old = self.old.as_ref().map(|it| &it.shown.details.booking);
-        let stays =
-            old.is_some_and(|it| (it.desk, TimeRange::from(it.interval)) == (desk.id, time));
+        // The dry run cannot judge the change of a series.
+        let stays = self.changed_series().is_some()
+            || old.is_some_and(|it| (it.desk, TimeRange::from(it.interval)) == (desk.id, time));
         let (Some(caller), Ok(user), false) = (self.ctx.caller(), self.member(rights).await, stays)
         else {
             return Ok(Vec::new());
@@ -253,6 +266,7 @@ impl Sheet<'_> {
             && (self.old.is_none() || self.form.has("desk"));
         let is_plain = self.whom() == Whom::Me
             && self.every().is_none()
+            && self.series.is_none()
             && !has_typed_text(&self.form)
             && problem.is_none();
         let is_hopeless = is_short && is_plain && shown.preview.is_err();
@@ -260,6 +274,7 @@ impl Sheet<'_> {
             @if is_short { (self.whom_fields(&shown.rights, problem)) }
             (self.details(shown))
             (self.repeat_fields(day, problem))
+            (self.scope_fields(problem))
         };
         let form = html! {
             form.stack method="post" action=(self.entry.action(&day.space)) data-send {
@@ -269,6 +284,7 @@ impl Sheet<'_> {
                 input type="hidden" name="space" value=(day.space.details.slug);
                 @if let Some(back) = links::own(&self.form.text(BACK)) { input type="hidden" name=(BACK) value=(back); }
                 @if let Some(old) = &self.old {
+                    (self.was_field())
                     input type="hidden" name="version" value=(self.form.optional("version").unwrap_or_else(|| old.shown.details.booking.version.to_string()));
                 }
                 @if is_short { (place.hidden_fields()) } @else {
@@ -291,8 +307,9 @@ impl Sheet<'_> {
                     p.eyebrow { @if place.chosen.is_some() { (self.question(shown)) } @else { (day.space.details.name) } }
                     h1 { @if let Some((desk, _)) = &place.chosen { (desk.label) } @else { (self.question(shown)) } }
                     (self.facts(place, is_short))
-                    (alert(ctx, problem))
-                    @for error in problem.iter().flat_map(|it| it.errors()).filter(|it| ["/desk", "/date", "/every", "/ends_at"].contains(&it.pointer.as_str())) {
+                    @if self.series.is_some() && problem.is_some_and(|it| it.code() == Code::Conflicts) { div.alert role="alert" { strong { (locale.t("series-not-changed")) } } }
+                    @else { (alert(ctx, problem)) }
+                    @for error in problem.iter().flat_map(|it| it.errors()).filter(|it| ["/desk", "/date", "/every", "/ends_at", "/from", "/weekdays", "/end_time"].contains(&it.pointer.as_str())) {
                         p.wrong { @if error.pointer == "/ends_at" { (locale.t("guest-ends-first")) } @else { (errors::field(locale, error)) } }
                     }
                     @if let Some(refused) = shown.refused { (in_the_way(ctx, &refused.parts)) }
@@ -400,6 +417,7 @@ impl Sheet<'_> {
             && self.every().is_none()
             && ctx.service().has_statements();
         let verb = match () {
+            () if self.changed_series().is_some() => "series-change-confirm",
             () if shown.refused.is_some_and(|it| !it.parts.is_empty()) => "series-without",
             () if is_request => "request-confirm-booking",
             () if old.is_some() => "move-confirm",
@@ -460,7 +478,6 @@ impl Sheet<'_> {
                     a href=(another_desk(space, *time, Some(desk.hall), old.map(|it| it.id))) { (locale.t_of("another-desk", desk.kind(), &[])) }
                 }
             }
-            @if let Some(series) = old.and_then(|it| it.series) { a href={ "/series/" (series) } { (locale.t("series-change")) } }
             @if self.entry == Entry::Staff && ctx.service().has_statements() { a href={ "/admin/spaces/" (space.details.slug) "/visit" } { (locale.t("visit")) } }
             @if let Some(back) = links::own(&self.form.text(BACK)) { a href=(back) { (locale.t("back")) } }
             @else if let Some(old) = old { a href={ "/bookings/" (old.id) } { (locale.t("back")) } }

@@ -15,10 +15,7 @@ series-monthly-on = { $months } am { $day ->
     *[other] { $day }.
     } { $days }, bis { $until }
 series-change = Serie ändern
-series-change-hint = Füllen Sie nur aus, was sich ändert. Lässt sich ein Termin nicht ändern, wird keiner geändert.
-series-change-from = Ab diesem Termin
 series-change-confirm = Diese Termine ändern
-series-unchanged = Keine Änderung
 series-holiday = Für einen Urlaub stornieren
 series-holiday-first = Erster Urlaubstag
 series-holiday-last = Letzter Urlaubstag

@@ -19,10 +19,7 @@ series-monthly-on = { $months } on the { $day ->
     *[other] last
     } { $days }, until { $until }
 series-change = Change the series
-series-change-hint = Fill in only what changes. If one date can't be changed, none will be.
-series-change-from = From this date on
 series-change-confirm = Change these dates
-series-unchanged = No change
 series-holiday = Cancel for a holiday
 series-holiday-first = First day away
 series-holiday-last = Last day away

@@ -15,10 +15,7 @@ series-monthly-on = { $months } el { $day ->
     *[other] { $day }.º
     } { $days }, hasta el { $until }
 series-change = Cambiar la serie
-series-change-hint = Rellene solo lo que cambia. Si una fecha no se puede cambiar, no se cambia ninguna.
-series-change-from = A partir de esta fecha
 series-change-confirm = Cambiar estas fechas
-series-unchanged = Sin cambios
 series-holiday = Cancelar por vacaciones
 series-holiday-first = Primer día de ausencia
 series-holiday-last = Último día de ausencia

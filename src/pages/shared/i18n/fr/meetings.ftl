@@ -16,10 +16,7 @@ series-monthly-on = { $months } le { $day ->
     *[other] { $day }e
     } { $days }, jusqu’au { $until }
 series-change = Modifier la série
-series-change-hint = Ne remplissez que ce qui change. Si une date ne peut pas être modifiée, aucune ne l’est.
-series-change-from = À partir de cette date
 series-change-confirm = Modifier ces dates
-series-unchanged = Sans changement
 series-holiday = Annuler pour des congés
 series-holiday-first = Premier jour d’absence
 series-holiday-last = Dernier jour d’absence

@@ -15,10 +15,7 @@ series-monthly-on = { $months }: { $days }, { $day ->
     *[other] { $day }-й раз
     } в месяце, до { $until }
 series-change = Изменить серию
-series-change-hint = Заполните только то, что меняется. Если одну дату изменить нельзя, не изменится ни одна.
-series-change-from = Начиная с даты
 series-change-confirm = Изменить эти даты
-series-unchanged = Без изменений
 series-holiday = Отменить на время отпуска
 series-holiday-first = Первый день отсутствия
 series-holiday-last = Последний день отсутствия
