@@ -63,7 +63,9 @@ pub(crate) async fn page(
         .indexed
         .value;
     let (locale, details) = (&ctx.locale, &room.space.details);
-    let week = Shown::read(ctx, details.slug.as_str(), query, Some(id)).await?;
+    let mut week = Shown::read(ctx, details.slug.as_str(), query, Some(id)).await?;
+    week.request_link = (ctx.caller().is_none() && room.is_open_to_requests)
+        .then(|| crate::meetings::public::link(&room.space, id));
     let main = html! { div.room {
         div.room-side {
             section.card {
@@ -74,7 +76,7 @@ pub(crate) async fn page(
                 @if !room.desk.active { p.alert { (locale.t("unavailable-out-of-service")) } }
                 @if details.rules.approval.0.is_some() { p.fine { (locale.t("approval-needed")) } }
                 @if ctx.caller().is_some() { (crate::meetings::room_feed::link(ctx, id)) }
-                @else if room.is_open_to_requests { p { a.button.main href=(crate::meetings::public::link(&room.space, id)) { (locale.t("request-ask")) } } }
+                @else if week.request_link.is_some() { p { a.button.main href=(week.new_booking_link()) { (locale.t("request-ask")) } } }
             }
             @if ctx.admin().is_ok() { (crate::admin::room::settings(ctx, &room, sent)) }
         }

@@ -6,14 +6,15 @@ import { sendsItself } from "./filter.js";
 import { live } from "./live.js";
 import { answer, say, words } from "./send.js";
 
-/** @typedef {{ time: string, text: string, link: string | null, desk: string, version: number | null }} About */
-/** @typedef {{ id?: number, start: string, end: string, resourceId: string, extendedProps: About }} Entry */
+/** @typedef {{ desk: string, start: string, end: string }} Place */
+/** @typedef {{ time: string, text: string, link: string | null, desk: string, version: number | null, place: Place }} About */
+/** @typedef {{ id?: string, start: string, end: string, resourceId: string, extendedProps: About }} Entry */
 /**
  * @typedef {{ view: string, date: string, today: string, events: Entry[], resources: object[], first: number, last: number, step: number,
  *   focus: number, labels: Record<string, string>, hour12: boolean, sheet: string, name: string }} Grid
  */
 /** @typedef {{ days: number, seconds: number }} Delta */
-/** @typedef {{ event: { id: string }, delta?: Delta, startDelta?: Delta, endDelta?: Delta, newResource?: { id: string }, revert(): void }} Drag */
+/** @typedef {{ event: { extendedProps: About }, delta?: Delta, startDelta?: Delta, endDelta?: Delta, newResource?: { id: string }, revert(): void }} Drag */
 /** @typedef {{ setOption(name: string, value: unknown): void, unselect(): void }} Calendar */
 
 const HOUR_PX = 56;
@@ -23,8 +24,9 @@ const frame = document.getElementById("grid");
 let grid = JSON.parse(frame?.dataset.grid ?? "null");
 /** @type {Calendar | null} */
 let calendar = null;
-/** Live updates wait while a block is dragged or its move is on the way, because the library would put it back. */
+/** Live updates wait while a block is pressed or dragged or its move is on the way, because the library would put it back. */
 let isBusy = false;
+let isPressed = false;
 let isCancelled = false;
 let isOutdated = false;
 
@@ -77,20 +79,20 @@ function book(resource, start, end) {
 
 /** @param {Drag} drag */
 async function move({ event, delta, startDelta, endDelta, newResource, revert }) {
-  const entry = grid.events.find(({ id }) => String(id) === event.id);
+  const { link, version, place } = event.extendedProps;
   const form = document.getElementById("drag");
   const isSame = !newResource && [delta, startDelta, endDelta].every((it) => !it?.days && !it?.seconds);
-  if (isCancelled || isSame || !entry || !(form instanceof HTMLFormElement)) return settle(revert);
+  if (isCancelled || isSame || !(form instanceof HTMLFormElement)) return settle(revert);
   const body = new URLSearchParams([...new FormData(form)].map(([name, value]) => [name, String(value)]));
   // Each drag is a request of its own, also where it repeats one that was refused.
   body.set("key", crypto.getRandomValues(new Uint32Array(3)).join("-"));
   body.set("page", body.get("back") ?? "");
-  body.set("dragged", "yes");
-  body.set("version", String(entry.extendedProps.version));
-  body.set("desk", newResource?.id ?? entry.resourceId);
-  body.set("local_start", shifted(entry.start, delta ?? startDelta));
-  body.set("local_end", shifted(entry.end, delta ?? endDelta));
-  form.setAttribute("action", `${entry.extendedProps.link}/move`);
+  body.set("dragged", delta ? "move" : "resize");
+  body.set("version", String(version));
+  body.set("desk", newResource?.id ?? place.desk);
+  body.set("local_start", shifted(place.start, delta ?? startDelta));
+  body.set("local_end", shifted(place.end, delta ?? endDelta));
+  form.setAttribute("action", `${link}/move`);
   const { response } = /** @type {{ response: Response | null }} */ (await answer(form, body));
   const result = new DOMParser().parseFromString((await response?.text().catch(() => "")) ?? "", "text/html");
   const [toast, data] = [result.querySelector(".toast"), result.getElementById("grid")?.dataset.grid];
@@ -142,6 +144,16 @@ function tidy(root) {
     time.classList.toggle("today", key === grid.today);
   }
   Object.assign(root.querySelector(".ec-main") ?? {}, { role: "group", ariaLabel: grid.name, tabIndex: 0 });
+}
+
+/**
+ * Whether a pointer is over the visible part of the grid, below its headings.
+ * @param {HTMLElement} root
+ * @param {PointerEvent} pointer
+ */
+function isOnBody(root, { clientX: x, clientY: y }) {
+  const { left, right, top, bottom } = root.getBoundingClientRect();
+  return x >= left && x <= right && y >= (root.querySelector(".ec-header")?.getBoundingClientRect().bottom ?? top) && y <= bottom;
 }
 
 /** @param {HTMLElement} root */
@@ -196,8 +208,16 @@ function create(root) {
   root.addEventListener("pointerdown", (event) => {
     // One move at a time: the next would be judged against a version that is about to change.
     if (isBusy) event.stopPropagation();
-    else isCancelled = false;
+    else [isPressed, isCancelled] = [isOnBody(root, event), false];
   }, true);
+  const release = (/** @type {PointerEvent} */ event) => {
+    // The library would take a drop beside the grid for a time that is scrolled out of sight.
+    if (isPressed && !isOnBody(root, event)) isCancelled = true;
+    isPressed = false;
+    setTimeout(() => isBusy || settle(() => {}));
+  };
+  addEventListener("pointerup", release, true);
+  addEventListener("pointercancel", release, true);
   // The release of a dragged block is no click on its link.
   root.addEventListener("click", (event) => (isBusy || isCancelled) && event.detail > 0 && event.preventDefault(), true);
   addEventListener("keydown", ({ key }) => key === "Escape" && (isCancelled = true));
@@ -209,7 +229,7 @@ const ask = live(
   () => page.dataset.query,
   (/** @type {{ grid?: Grid, table?: string }} */ next) => {
     const table = /** @type {HTMLElement} */ (document.getElementById("agenda"));
-    if (isBusy) isOutdated = true;
+    if (isBusy || isPressed) isOutdated = true;
     else if (next.grid) JSON.stringify(next.grid) === JSON.stringify(grid) || draw(next.grid);
     else if (next.table && !table.contains(document.activeElement)) table.innerHTML = next.table;
   },

@@ -50,7 +50,7 @@ pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
         (View::Week, _) => "resourceTimelineWeek",
     };
     let has_hours = view != "resourceTimelineWeek";
-    let mut events = Vec::from_iter(calendar.entries.iter().enumerate().map(|(number, entry)| {
+    let mut events = Vec::from_iter(calendar.entries.iter().map(|entry| {
         let (words, [start, end]) = (label(ctx, calendar, entry, shown.view == View::Mine), ends(entry.interval, zone));
         let booked = match &entry.what {
             What::Booking(it) => Some(it),
@@ -58,9 +58,10 @@ pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
         };
         let open = booked.and_then(|it| it.open);
         json!({
-            "id": number, "start": start, "end": end, "resourceId": entry.desk.to_string(), "classNames": ["entry", words.class],
+            "id": format!("{} {} {}", entry.desk, entry.interval.starts().as_ms(), words.class), "start": start, "end": end, "resourceId": entry.desk.to_string(), "classNames": ["entry", words.class],
             "startEditable": booked.is_some_and(|it| it.is_movable), "durationEditable": has_hours && booked.is_some_and(|it| it.is_resizable),
-            "extendedProps": {"time": words.time, "text": words.text, "link": words.link, "desk": entry.label.as_str(), "version": open.map(|(_, it)| it)},
+            "extendedProps": {"time": words.time, "text": words.text, "link": words.link, "desk": entry.label.as_str(), "version": open.map(|(_, it)| it),
+                "place": {"desk": entry.desk.to_string(), "start": start, "end": end}},
         })
     }));
     let (first, last, step) = hours(shown);
@@ -71,6 +72,13 @@ pub(super) fn data(shown: &Shown<'_>) -> Option<Value> {
             .map(Some)
             .chain(calendar.desks.is_empty().then_some(None));
         events.extend(desks.flat_map(|desk| backgrounds(shown, desk)));
+    } else {
+        events.extend(
+            calendar
+                .desks
+                .iter()
+                .flat_map(|desk| closed_days(shown, desk)),
+        );
     }
     let now = LocalTime::of(calendar.now, zone);
     let soonest = calendar
@@ -175,6 +183,16 @@ fn backgrounds(shown: &Shown<'_>, desk: Option<&Desk>) -> Vec<Value> {
     runs.into_iter()
         .map(|it| (it, "open"))
         .chain(now.map(|it| (it, "now")))
+        .map(event)
+        .collect()
+}
+
+/// The days of a week on which a desk has no slot.
+fn closed_days(shown: &Shown<'_>, desk: &Desk) -> Vec<Value> {
+    let calendar = shown.calendar();
+    let days = calendar.dates.iter().zip(&calendar.slots[&desk.zone]);
+    let event = |(date, _)| json!({"start": format!("{date}T00:00:00"), "end": format!("{date}T23:59:00"), "display": "background", "classNames": ["closed"], "resourceId": desk.id.to_string()});
+    days.filter(|(_, slots)| slots.is_empty() || !desk.active)
         .map(event)
         .collect()
 }

@@ -80,6 +80,8 @@ pub(crate) struct Shown<'a> {
     desk: Option<DeskId>,
     /// Whether it is part of that desk's page.
     is_embedded: bool,
+    /// The request form that takes the sheet's place, for a visitor without an account.
+    pub(crate) request_link: Option<String>,
 }
 
 pub(super) async fn choose_space(ctx: PageContext) -> PageResult {
@@ -178,6 +180,7 @@ impl<'a> Shown<'a> {
             params,
             desk,
             is_embedded: room.is_some(),
+            request_link: None,
         })
     }
 
@@ -221,6 +224,10 @@ impl<'a> Shown<'a> {
 
     /// The booking sheet, which leads back here.
     fn sheet_link(&self, desk: Option<DeskId>, date: Option<LocalDate>) -> String {
+        if let Some(link) = &self.request_link {
+            let date = date.map(|it| it.max(self.calendar().today).to_string());
+            return links::replacing(link, "date", date.as_deref());
+        }
         let kind = (desk.is_none() && self.view != View::Mine)
             .then(|| self.calendar().kind.name().to_owned());
         let pairs = [
@@ -237,6 +244,10 @@ impl<'a> Shown<'a> {
             &format!("{}/book", self.space_path()),
             pairs.map(|(name, value)| (name, value.unwrap_or_default())),
         )
+    }
+
+    pub(crate) fn new_booking_link(&self) -> String {
+        self.sheet_link(self.desk, Some(self.calendar().date))
     }
 
     pub(crate) fn show(&self) -> Markup {
@@ -256,6 +267,9 @@ impl<'a> Shown<'a> {
                 }
                 (self.bar())
                 (self.params.ignored.show(locale))
+                @for closure in details.closures.iter().filter(|it| calendar.dates.contains(&it.date)) { @if let Some(reason) = &closure.reason {
+                    span.tag.user-text { (locale.short_date(closure.date)) ": " (reason) } " "
+                } }
                 @if calendar.kinds.is_empty() { (crate::shared::empty::no_desks(ctx, details.slug.as_str())) }
                 @else if calendar.desks.is_empty() && self.view != View::Mine { p.lead { (locale.t_of("desk-kind-none", calendar.kind, &[])) } }
                 @if let Some(grid) = &grid {
@@ -337,7 +351,7 @@ impl<'a> Shown<'a> {
                     @let plan = DayParams { shape: ViewMode::Plan, names_shape: true, hall: self.params.hall.clone(), moving: self.params.moving, ..of_kind(calendar.kind) };
                     a href=(plan.on(calendar.date.max(calendar.today)).link(&self.space_path())) { (locale.t("shape-plan")) }
                 }
-                @if !calendar.kinds.is_empty() { a.button.small.main #new-booking href=(self.sheet_link(self.desk, Some(calendar.date))) { (icon("plus")) (locale.t("calendar-new")) } }
+                @if !calendar.kinds.is_empty() { a.button.small.main #new-booking href=(self.new_booking_link()) { (icon("plus")) (locale.t("calendar-new")) } }
             }
         } }
     }

@@ -2,14 +2,18 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_api::{extract::ClientAddress, meetings::wire::request::RoomRequest, problem::Problem};
+use mesto_api::{
+    extract::ClientAddress, meetings::wire::request::RoomRequest, problem::Problem,
+    spaces::wire::parse_minute,
+};
 use mesto_booking::{
-    Interval, bookings::booking::BookingStatus, ids::DeskId, meetings::approval::Approval,
-    spaces::layout::Space, text::TimeZoneName,
+    Instant, Interval, bookings::booking::BookingStatus, ids::DeskId, instant::HOUR_MS,
+    meetings::approval::Approval, spaces::layout::Space, text::TimeZoneName,
 };
 use mesto_service::{
     Failure,
     meetings::public_requests::{NewRequest, PublicRoom, PublicRooms, RequestState},
+    spaces::schedule::at_clock,
 };
 
 use super::{details, questions};
@@ -96,9 +100,23 @@ async fn page(
     value: &(dyn Fn(&str) -> String + Sync),
     sent: Option<(&Form, Option<&Problem>)>,
 ) -> PageResult {
-    let (locale, date) = (&ctx.locale, date_bar::date_in(value));
+    // The calendar names times on the space's clock.
+    let clock = |name| {
+        let text = value(name);
+        let (date, time) = text.split_once('T')?;
+        Some((date.parse().ok()?, parse_minute(time.get(..5)?)?))
+    };
+    let dragged = [clock("local_start"), clock("local_end")];
+    let (locale, date) = (
+        &ctx.locale,
+        dragged[0]
+            .map(|(date, _)| date)
+            .or_else(|| date_bar::date_in(value)),
+    );
     let found = read(|consistency| ctx.service().public_rooms(consistency, space, date)).await?;
     let all = &found.indexed.value;
+    let dragged =
+        dragged.map(|it| it.and_then(|(date, minute)| at_clock(&all.time_zone, date, minute)));
     let link = |date: Option<_>, desk: String| {
         links::with_given(
             &path(space),
@@ -120,7 +138,7 @@ async fn page(
             section.narrow.roomy {
                 h2 { (room.desk.label) }
                 (alert(ctx, sent.and_then(|(_, problem)| problem)))
-                (request_form(ctx, (space, all), room, sent))
+                (request_form(ctx, (space, all), (room, dragged), sent))
                 p { a href=(link(None, String::new())) { (locale.t("back")) } }
             }
         } @else {
@@ -155,7 +173,7 @@ async fn page(
 fn request_form(
     ctx: &PageContext,
     (space, all): (&str, &PublicRooms),
-    room: &PublicRoom,
+    (room, [from, to]): (&PublicRoom, [Option<Instant>; 2]),
     sent: Option<(&Form, Option<&Problem>)>,
 ) -> Markup {
     let (locale, problem) = (&ctx.locale, sent.and_then(|(_, problem)| problem));
@@ -166,9 +184,25 @@ fn request_form(
         .filter(|(_, is_free)| *is_free)
         .map(|(slot, _)| *slot);
     let time = |at| (links::instant(at), locale.time(at, &all.time_zone));
-    let chosen = |name| {
-        sent.map(|(form, _)| on_date(form, name, &all.time_zone))
-            .unwrap_or_default()
+    // At first, an hour from the first free time.
+    let from = from.or_else(|| free.clone().next().map(Interval::starts));
+    let run = free_times(room)
+        .into_iter()
+        .find(|it| from.is_some_and(|at| it.contains(at)));
+    let within_hour = |at: &Instant| {
+        run.zip(from)
+            .is_some_and(|(run, from)| *at <= run.ends().min(from.plus_ms(HOUR_MS)))
+    };
+    let ends = free
+        .clone()
+        .map(Interval::ends)
+        .filter(|it| Some(*it) > from);
+    let to = to
+        .or_else(|| ends.clone().filter(within_hour).max())
+        .or_else(|| ends.min());
+    let chosen = |name, usual: Option<Instant>| match sent {
+        Some((form, _)) => on_date(form, name, &all.time_zone),
+        None => usual.map(links::instant).unwrap_or_default(),
     };
     let input = |name, kind| {
         Input {
@@ -193,8 +227,8 @@ fn request_form(
             div #request-day data-part {
                 (about(ctx, room, &all.time_zone))
                 div.day-choices {
-                    (choice("starts_at", &locale.t("from"), free.clone().map(|it| time(it.starts())), &chosen("starts_at")))
-                    (choice("ends_at", &locale.t("to"), free.map(|it| time(it.ends())), &chosen("ends_at")))
+                    (choice("starts_at", &locale.t("from"), free.clone().map(|it| time(it.starts())), &chosen("starts_at", from)))
+                    (choice("ends_at", &locale.t("to"), free.map(|it| time(it.ends())), &chosen("ends_at", to)))
                 }
             }
             @if problem.is_some_and(|it| it.errors().iter().any(|error| error.pointer == "/ends_at")) { p.wrong { (locale.t("request-end-first")) } }
