@@ -249,8 +249,8 @@ async fn member_main(
                 (groups)
                 (invitations)
             }
-            div.offers-of {
-                (crate::spaces::kind_switch(locale, &kinds, kind, |kind| format!("/?kind={}", kind.name())))
+            div.offers-of #offers {
+                (crate::spaces::kind_switch(locale, &kinds, kind, |kind| format!("/?kind={}#offers", kind.name())))
                 @for day in days { @if kind == DeskKind::Room { (rooms::offer(ctx, day)) } @else { (offer(ctx, day, &recent, &booked)) } }
             }
             (right_now(ctx, days))

@@ -45,7 +45,7 @@ pub(crate) fn settings(
                 (ctx.hidden_fields())
                 (alert(ctx, problem))
                 @for error in problem.iter().flat_map(|it| it.errors()) { p.wrong { (errors::field(locale, error)) } }
-                div { (switch(APPROVAL, "rule-approval", rules.approval.0.is_some())) (switch(PUBLIC_REQUESTS, "rule-public-requests", rules.public_requests.0.is_some())) }
+                div { (switch(APPROVAL, "rule-approval", rules.approval.0.is_some())) (switch(PUBLIC_REQUESTS, "room-public-requests", rules.public_requests.0.is_some())) }
                 @if room.is_open_to_requests {
                     label.field { span { (locale.t("room-public-link")) } input #public-link type="text" readonly value={ (ctx.origin()) (public::link(&room.space, desk.id)) }; }
                     @if !ctx.service().has_mail_server() { p.alert { (locale.t("room-public-no-mail")) " " a href="/admin/letters" { (locale.t("letters")) } } }

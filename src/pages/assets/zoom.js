@@ -2,7 +2,7 @@
 //
 // The zoom is kept on the page, so that it outlasts a plan that is drawn anew.
 
-const ZOOM_MAX = 6;
+const ZOOM_MAX = 10;
 /** How far from a tap, in pixels, a free desk is still taken for its target. */
 const REACH_PX = 28;
 
@@ -21,7 +21,9 @@ const planOf = ({ target }) => (target instanceof Element ? target.closest("[dat
 function zoom(plan, factor, x, y) {
   const drawing = /** @type {SVGElement} */ (plan.firstElementChild);
   const before = drawing.getBoundingClientRect();
-  const wanted = Math.min(ZOOM_MAX, (Number(page.style.getPropertyValue("--zoom")) || 1) * factor);
+  const wanted = Math.min(ZOOM_MAX, Math.max(1, before.width / plan.clientWidth) * factor);
+  const box = document.getElementById("zoom");
+  if (box instanceof HTMLInputElement && wanted <= 1) box.checked = false;
   page.style.setProperty("--zoom", String(Math.max(1, wanted)));
   page.classList.toggle("zoomed", wanted > 1);
   const after = drawing.getBoundingClientRect();

@@ -134,7 +134,7 @@ pub(crate) async fn summary(ctx: &PageContext, month: Option<Month>) -> Result<M
                             meter max=(u64::from(hours) * 60) value=(left / 60_000) aria-label=(locale.t("membership-hours")) {}
                         } }
                     }
-                    @if !balances.is_empty() { p.fine { (month_name(locale, allowance.month)) } (allowances::balances(locale, &balances)) }
+                    @if !balances.is_empty() { @if allowance.left_ms().is_none() { p.fine { (month_name(locale, allowance.month)) } } (allowances::balances(locale, &balances)) }
                     @for own in &desks { p { (desks::title(locale, own)) } }
                 }
                 a.button.small href="/membership" { (locale.t("membership")) }

@@ -72,7 +72,7 @@ pub(in crate::admin) fn terms(
         (draft.choice(&format!("{prefix}kinds"), &locale.t("allowance-for"), none.into_iter().chain(choices), &now.map(|it| kinds_value(it.kinds)).unwrap_or_default()))
         (field.show(ctx, sent.map(|(_, problem)| problem)))
         (draft.shown(&name, [amount.as_str()]))
-        div data-is-new[now.is_none() && sent.is_none()] { (draft.choice(&format!("{prefix}unit"), &locale.t("allowance-unit"), units, now.map_or(Unit::Days, |it| it.unit).name())) }
+        div data-is-new[(now.is_none() || prefix.is_empty()) && sent.is_none()] { (draft.choice(&format!("{prefix}unit"), &locale.t("allowance-unit"), units, now.map_or(Unit::Days, |it| it.unit).name())) }
     }
 }
 
