@@ -63,7 +63,17 @@ export const alone = {
     await one.goto(CALENDAR);
     await one.locator("#grid .entry.taken").waitFor();
     await looked(one, { language: "en" }, "calendar-day");
-    await drag(one, await at(one, 0, 9), await at(one, 1, 12));
+    await drag(one, await at(one, 0, 9), [600, 20]);
+    await one.mouse.up();
+    await until(async () => (await one.locator("#grid .entry.mine").allInnerTexts()).join().startsWith("09:00"), "a drop beside the grid goes back");
+    assert.equal((await first()).version, 1);
+    // An earlier booking comes in between the press and the drag.
+    await one.mouse.move(...(await at(one, 0, 9)));
+    await one.mouse.down();
+    const { halls } = await api("GET", "/spaces/atrium", { token: bearer });
+    await api("POST", "/bookings", { token: await token(ADMIN), body: { desk: halls[0].desks[1].id, starts_at: `${DATE}T08:00:00+05:30` } });
+    await until(async () => (await other.locator("#grid .entry").count()) === 3, "the calendar is live");
+    await one.mouse.move(...(await at(one, 1, 12)), { steps: 4 });
     await drag(other, await at(other, 2, 9), await at(other, 1, 12));
     kill(lead);
     try {

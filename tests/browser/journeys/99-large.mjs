@@ -1,6 +1,6 @@
 // Daily work in a space of a real size, with every click counted. It adds a space to the shared cluster, so it comes last.
 import assert from "node:assert/strict";
-import { ADMIN, MEMBER, addLargeExample, api, clean, cluster, kill, leader, looked, node, person, pictured, report, signIn, token } from "../lib.mjs";
+import { ADMIN, MEMBER, addLargeExample, api, clean, cluster, day, kill, leader, looked, node, person, pictured, report, signIn, token, until } from "../lib.mjs";
 
 const SCREEN = { width: 1366, height: 800 };
 const PHONE = { width: 390, height: 844 };
@@ -184,6 +184,55 @@ export const alone = {
     await page.locator("#today-others", { hasText: "Anna Admin" }).waitFor();
     await page.getByRole("link", { name: "Tomorrow" }).click();
     await page.getByRole("heading", { level: 1, name: "Tomorrow" }).waitFor();
+  },
+
+  async "edits on a member's page outlast its other forms, and rooms are counted in hours"() {
+    const page = await open(ADMIN);
+    await page.goto("/admin/users/farid.fischer@foundry.example");
+    await page.selectOption("[name=plan]", { label: "Flex 100" });
+    await page.fill("[name=note]", "Owes a key");
+    await page.locator("#passes > details summary").click();
+    await page.selectOption("#passes [name=kinds]", "room");
+    assert.equal(await page.inputValue("#passes [name=unit]"), "hours");
+    await page.locator("#passes form:has([name=unit]) button").click();
+    await page.locator("#passes li", { hasText: "1 h" }).waitFor();
+    assert.deepEqual([await page.locator("[name=plan] :checked").innerText(), await page.inputValue("[name=note]")], ["Flex 100", "Owes a key"]);
+
+    await page.goto(`/admin/spaces/foundry/book?kind=room&date=${day(10)}`);
+    const length = async () => Date.parse(await page.inputValue("[name=ends_at]")) - Date.parse(await page.inputValue("[name=starts_at]"));
+    assert.equal(await length(), 3600 * 1000);
+    await page.selectOption("[name=starts_at]", { index: 8 });
+    await until(async () => (await length()) === 3600 * 1000, "To follows From");
+    clean(page);
+  },
+
+  async "a meeting moves by the keyboard, and the members' pages fit both screens"() {
+    const page = await open(MEMBER);
+    const bearer = await token(MEMBER);
+    const { items } = await api("GET", "/bookings?status=active&order=-start", { token: bearer });
+    const meeting = items.find(({ title }) => title === "Weekly review");
+    const calendar = `/spaces/foundry/calendar?date=${meeting.starts_at.slice(0, 10)}`;
+    await page.goto(calendar);
+    await page.locator(`#grid a[href="/bookings/${meeting.id}"]`).press("Enter");
+    await page.getByRole("link", { name: /^Edit title/ }).press("Enter");
+    const free = await page.locator("[name=starts_at] option").first().getAttribute("value");
+    await page.locator("[name=starts_at]").press("Home");
+    await page.locator("#sheet-head", { hasText: "Replaces" }).waitFor();
+    await page.locator(".ticket button.main").press("Enter");
+    await page.waitForURL(/done=moved/);
+    assert.equal(Date.parse((await api("GET", `/bookings/${meeting.id}`, { token: bearer })).starts_at), Date.parse(free));
+
+    const pages = { home: "/", rooms: "/?kind=room", plan: "/spaces/foundry", room: `/desks/${meeting.desk}`, sheet: `/bookings/${meeting.id}/edit?scope=later`, request: "/spaces/foundry/request" };
+    for (const view of ["day", "week", "month", "mine"]) pages[view] = `${calendar}&view=${view}`;
+    for (const how of [{ language: "de", phone: false }, { language: "ru", phone: true }]) {
+      const reader = await open(MEMBER, how);
+      for (const [name, path] of Object.entries(pages)) {
+        assert.ok((await reader.goto(path)).ok(), name);
+        await pictured(reader, `large-${name}-${how.language}`, false);
+        await looked(reader, how, `large-${name}`);
+      }
+      clean(reader);
+    }
   },
 
   async "a member zooms the plan and books any free desk on a phone"() {

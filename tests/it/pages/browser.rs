@@ -187,7 +187,7 @@ fn field(tag: &str) -> Option<(String, String)> {
         Some(rest.split('"').next()?.replace("&amp;", "&"))
     };
     let is_unticked = attribute("type").as_deref() == Some("radio")
-        && attribute("name").is_some_and(|it| ["for", "every"].contains(&it.as_str()))
+        && attribute("name").is_some_and(|it| ["for", "every", "scope"].contains(&it.as_str()))
         && !tag.contains(" checked");
     if attribute("type").as_deref() == Some("checkbox") || is_unticked {
         return None;

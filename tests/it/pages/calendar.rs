@@ -1,18 +1,18 @@
-//! The calendar, the booking sheet and a room's page.
+//! The calendar, a new booking on the sheet, and a room's page.
 
 use serde_json::json;
 
 use super::browser::Browser;
 use crate::api::{
     club::{Club, email, local, succeeded},
-    fixture::{get, patch},
+    fixture::{get, patch, post},
 };
 
-async fn browser<'a>(club: &'a Club, name: &str) -> Browser<'a> {
+pub(super) async fn browser<'a>(club: &'a Club, name: &str) -> Browser<'a> {
     Browser::signed_in_as(&club.app, &email(name)).await
 }
 
-fn sheet(club: &Club) -> String {
+pub(super) fn sheet(club: &Club) -> String {
     format!(
         "/spaces/berlin/book?desk={}&local_start=2026-03-03T09:00&local_end=2026-03-03T10:00",
         club.room
@@ -115,7 +115,10 @@ async fn a_drag_moves_a_booking_or_says_why_not() {
             club.call("anna", get(&format!("/api/v1/bookings/{id}")))
                 .await,
         );
-        assert_eq!(shown["starts_at"], local("03-03", starts));
+        assert_eq!(
+            shown["starts_at"],
+            format!("2026-03-03T{starts:02}:00:00+01:00")
+        );
     }
 }
 
@@ -244,15 +247,131 @@ async fn one_room_is_opened_to_the_public_on_its_page() {
         club.read(&format!("desks/{}", club.room)).await["description"],
         "Bright <b>room"
     );
+    let mut copy = club.read("spaces/berlin/export").await;
+    copy["slug"] = "copy".into();
+    let copy = succeeded(club.admin_post("spaces", &copy).await);
+    let room = &copy["halls"][0]["desks"][1];
+    assert_eq!(
+        json!([
+            room["description"],
+            room["approval"],
+            room["public_requests"]
+        ]),
+        json!(["Bright <b>room", true, true])
+    );
     assert!(
         !succeeded(
             club.call(
                 "anna",
-                crate::api::fixture::post("/api/v1/bookings")
+                post("/api/v1/bookings")
                     .json(&json!({"desk": club.desk, "starts_at": local("03-04", 9)}))
             )
             .await
         )["approval"]
             .is_string()
+    );
+}
+
+#[tokio::test]
+async fn another_desk_after_a_conflict_is_still_booked_once() {
+    let club = Club::new(&["anna", "boris"]).await;
+    club.add_desks(1).await;
+    let mut anna = browser(&club, "anna").await;
+    let path = sheet(&club)
+        .replace(&club.room, &club.desk)
+        .replace("/book?", "/again?");
+    let form = anna.open(&path).await.form("/series").fill("every", "once");
+    club.book("boris", &club.desk, "03-03", (9, 10)).await;
+    let other = anna.submit(&form).await.form("/series");
+    assert_eq!(anna.submit(&other).await.status, 303);
+    assert_eq!(club.active("anna").await.len(), 1);
+}
+
+#[tokio::test]
+async fn a_drag_keeps_the_length_where_the_clocks_change() {
+    for (date, start) in [("03-29", "03:00:00+02:00"), ("10-25", "02:00:00+02:00")] {
+        let club = Club::new(&["anna"]).await;
+        let booking = club.meeting("anna", ("03-03", 9, 10), json!({})).await;
+        let (id, mut anna) = (
+            booking["id"].as_str().expect("an id"),
+            browser(&club, "anna").await,
+        );
+        let mut form = anna
+            .open(&format!("/bookings/{id}/edit"))
+            .await
+            .form(&format!("/bookings/{id}/move"));
+        form.fields
+            .retain(|(name, _)| ["form", "key", "version", "desk"].contains(&name.as_str()));
+        let [from, to] = [2, 3].map(|it| format!("2026-{date}T0{it}:00"));
+        anna.submit(
+            &form
+                .fill("dragged", "move")
+                .fill("local_start", &from)
+                .fill("local_end", &to),
+        )
+        .await;
+        let moved = club.booking("anna", id).await;
+        assert_eq!(moved["starts_at"], format!("2026-{date}T{start}"));
+        let [from, to] = ["starts_at", "ends_at"].map(|it| {
+            moved[it]
+                .as_str()
+                .and_then(|it| it.parse::<jiff::Timestamp>().ok())
+                .expect("a time")
+        });
+        assert_eq!(to.duration_since(from).as_mins(), 60);
+    }
+}
+
+#[tokio::test]
+async fn an_old_sheet_keeps_its_edits_and_takes_the_changes_of_others() {
+    let club = Club::new(&["anna"]).await;
+    let booking = club
+        .meeting("anna", ("03-03", 9, 10), json!({"title": "Old"}))
+        .await;
+    let (id, mut anna) = (
+        booking["id"].as_str().expect("an id"),
+        browser(&club, "anna").await,
+    );
+    let action = format!("/bookings/{id}/move");
+    let form = anna
+        .open(&format!("/bookings/{id}/edit"))
+        .await
+        .form(&action);
+    let change = json!({"title": "New", "attendees": [{"name": "Otto"}], "starts_at": local("03-04", 14), "ends_at": local("03-04", 15)});
+    succeeded(
+        club.call(
+            "anna",
+            patch(&format!("/api/v1/bookings/{id}")).json(&change),
+        )
+        .await,
+    );
+    let refused = anna
+        .submit(&form.fill("attendees", "").fill("description", "Agenda"))
+        .await;
+    for shown in [">Agenda</textarea>", ">Otto</textarea>"] {
+        assert!(refused.text.contains(shown), "{}", refused.text);
+    }
+    anna.submit(&refused.form(&action).fill("description", "Agenda"))
+        .await;
+    let now = club.booking("anna", id).await;
+    assert_eq!(
+        json!([now["title"], now["description"], now["starts_at"]]),
+        json!(["New", "Agenda", "2026-03-04T14:00:00+01:00"])
+    );
+}
+
+#[tokio::test]
+async fn the_week_of_all_desks_shows_a_closed_day_and_its_reason() {
+    let club = Club::new(&[]).await;
+    club.add_desks(1).await;
+    let page = Browser::new(&club.app)
+        .open("/spaces/berlin/calendar?view=week&kind=desk&date=2026-03-03")
+        .await
+        .text;
+    assert!(
+        page.contains("Repairs")
+            && page.contains("2026-03-06T23:59:00")
+            && !page.contains("2026-03-05T23:59:00"),
+        "{page}"
     );
 }

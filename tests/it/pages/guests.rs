@@ -44,7 +44,10 @@ async fn a_member_books_cancels_and_restores_a_guests_desk() {
         .next()
         .expect("a path")
         .to_owned();
-    let title = anna.open(&path).await.form(&format!("{path}/title"));
+    let title = anna
+        .open(&format!("{path}/edit"))
+        .await
+        .form(&format!("{path}/move"));
     let long = anna
         .submit(&title.clone().fill("title", &"x".repeat(101)))
         .await;

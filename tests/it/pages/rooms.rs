@@ -50,7 +50,7 @@ async fn rooms_open_on_the_calendar() {
     );
 
     let desks = find(&mut anna, "kind=desk&view=timeline").await;
-    assert_eq!(desks.text.matches("<tr data-desk").count(), 4);
+    assert_eq!(desks.text.matches("<tr data-desk").count(), 5);
 }
 
 #[tokio::test]

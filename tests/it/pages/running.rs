@@ -117,6 +117,17 @@ async fn tomorrow_takes_three_clicks_and_the_same_again_two() {
     assert_eq!(newest(&app).await, all_of(4));
 }
 
+/// The desk that the sheet chooses for next week, for somebody who usually has this one.
+async fn offered_for_a_week(browser: &mut Browser<'_>, usual: &str) -> String {
+    let path = format!("/spaces/nevsky/again?date=2026-03-09&week=1&desk={usual}");
+    browser
+        .open(&path)
+        .await
+        .form("/series")
+        .value("desk")
+        .to_owned()
+}
+
 #[tokio::test]
 async fn next_week_is_offered_at_a_desk_that_is_free_on_all_its_days() {
     let app = Fixture::with_space().await;
@@ -126,10 +137,14 @@ async fn next_week_is_offered_at_a_desk_that_is_free_on_all_its_days() {
     let call = crate::api::fixture::post("/api/v1/bookings").token(&boris);
     assert_eq!(app.send(call.json(&wednesday)).await.status, 201);
     let mut anna = Browser::signed_in(&app, ANNA).await;
+    for (usual, is_offered) in [(&desks[0], false), (&desks[1], true)] {
+        assert_eq!(
+            offered_for_a_week(&mut anna, usual).await == *usual,
+            is_offered
+        );
+    }
     let home = anna.open("/").await;
     let page = click(&mut anna, &home, "Monday to Friday").await;
-    let offers = |desk: &str| page.form("/series").value("desk") == desk;
-    assert_eq!((offers(&desks[0]), offers(&desks[1])), (false, true));
     let mut form = page
         .form("/series")
         .fill("desk", &desks[1])
@@ -208,20 +223,14 @@ async fn a_week_is_not_offered_in_a_zone_whose_bookings_are_shorter() {
     let space = admin.open("/admin/spaces/nevsky").await;
     let mut zones = space.links("/admin/spaces/nevsky/halls/").into_iter();
     let zone = zones.find(|link| link.contains("/zones/")).expect("a zone");
-    let offered = async || {
-        let mut anna = Browser::signed_in_as(&app, "root@example.com").await;
-        let home = anna.open("/").await;
-        let page = click(&mut anna, &home, "Monday to Friday").await;
-        page.form("/series").value("desk").to_owned()
-    };
-    let before = offered().await;
+    let before = offered_for_a_week(&mut admin, &desks[0]).await;
     let form = admin
         .open(&zone)
         .await
         .form(&zone)
         .fill("rules/longest_slots", "2");
     assert_eq!(admin.submit(&form).await.status, 303);
-    let after = offered().await;
+    let after = offered_for_a_week(&mut admin, &desks[0]).await;
     assert!(
         before == desks[0] && after != before,
         "{before}, then {after}"

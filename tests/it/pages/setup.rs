@@ -116,8 +116,12 @@ async fn the_guide_makes_a_space_and_halls_and_a_repeated_form_adds_nothing() {
     };
     assert_eq!(labels(0), ["A-1", "A-2", "Room 1"]);
     assert_eq!(labels(1), ["B-1", "Room 2"]);
+    assert_eq!(space.body["halls"][0]["desks"][2]["capacity"], 4);
     let overview = root.open("/admin/setup").await;
     assert_eq!(overview.text.matches("badge ticked").count(), 2);
+    let (_, steps) = overview.text.split_once("checklist").expect("the steps");
+    let place = |link| steps.find(link).expect("a link");
+    assert!(place("Set up email") < place("/admin/setup/members"));
 }
 
 #[tokio::test]

@@ -29,7 +29,7 @@ async fn book(
         .await;
     let path = format!("/bookings/{}", booking["id"].as_str().expect("an id"));
     let undo = anna
-        .open(&format!("{path}?done=booked"))
+        .open(&path)
         .await
         .forms(&format!("{path}/undo-new"))
         .pop();

@@ -219,21 +219,21 @@ async fn a_series_that_moves_to_new_questions_keeps_each_dates_answers() {
         patch(&path(&series["bookings"][1], "")).json(&json!({"answers": {"purpose": "Review"}}));
     succeeded(club.call("anna", edit).await);
     let page = format!("/series/{}", series["id"].as_str().expect("an id"));
-    let (mut browser, action) = (
-        Browser::signed_in_as(&club.app, &email("anna")).await,
-        format!("{page}/change"),
-    );
-    let form = browser
-        .open(&page)
-        .await
-        .form(&action)
-        .fill("desk", &club.room);
-    let asked = browser.submit(&form).await.form(&action);
+    let mut browser = Browser::signed_in_as(&club.app, &email("anna")).await;
+    let form = browser.series_sheet(&page).await.fill("desk", &club.room);
+    let asked = browser.submit(&form).await.form(&form.action);
     let sent = browser.submit(&asked.fill("answers/lunches", "3")).await;
     assert_eq!(sent.status, 303, "{}", sent.text);
     assert_eq!(
         newest(&club, "anna").await["answers"],
         json!({"purpose": "Review", "lunches": 3})
+    );
+    // An answer that is edited holds for all later dates.
+    let form = browser.series_sheet(&page).await;
+    browser.submit(&form.fill("answers/purpose", "Party")).await;
+    assert_eq!(
+        newest(&club, "anna").await["answers"],
+        json!({"purpose": "Party", "lunches": 3})
     );
 }
 

@@ -142,7 +142,7 @@ async fn the_form_changes_only_the_people_who_were_edited() {
     }
     let page = series_path(&series, "").replace("/api/v1/bookings", "");
     let mut anna = Browser::signed_in_as(&club.app, &email("anna")).await;
-    let form = anna.open(&page).await.form(&format!("{page}/change"));
+    let form = anna.series_sheet(&page).await;
     let sent = anna
         .submit(&form.fill("attendees", &["always", "new"].map(email).join("\n")))
         .await;

@@ -338,8 +338,7 @@ async fn a_guests_approved_time_keeps_the_hosts_allowance() {
         let club = Club::with_front_desk(&["anna"]).await;
         club.rules(json!({"approval": true, "guests_per_member": 1}))
             .await;
-        let plan =
-            json!({"name": "Host", "allowances": [hours(2, "room")], "charges_guests": true});
+        let plan = json!({"name": "Host", "allowances": [hours(2, "room")], "charge_guests": true});
         club.app.give_plan(&email("anna"), &plan).await;
         let guest = json!({"guest": {"name": "Otto"}});
         let booking = club.meeting("anna", ("03-10", 9, 11), guest).await;
