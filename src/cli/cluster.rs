@@ -150,10 +150,14 @@ pub(super) struct AddNodeArgs {
 }
 
 #[derive(Debug, Args)]
+#[command(group = clap::ArgGroup::new("member").required(true))]
 pub(super) struct RemoveNodeArgs {
-    /// The number of the node
-    #[arg(long, value_name = "N")]
-    id: u64,
+    /// The number of the node, as `mesto cluster status` shows it; after a rejoin, that is not the one in the file
+    #[arg(long, value_name = "N", group = "member")]
+    id: Option<u64>,
+    /// The node's address for the other nodes
+    #[arg(long, value_name = "HOST:PORT", group = "member")]
+    peer: Option<Address>,
     #[command(flatten)]
     cluster: ClusterArgs,
 }
@@ -364,18 +368,27 @@ async fn is_learner(client: &Client, id: u64) -> bool {
 
 async fn remove_node(args: &RemoveNodeArgs) -> anyhow::Result<()> {
     let client = args.cluster.client()?;
-    client
-        .expect(
-            Method::DELETE,
-            &format!("/api/v1/cluster/nodes/{}", args.id),
-            None,
-        )
-        .await?;
+    let id = match &args.peer {
+        Some(peer) => member_at(&client, peer).await?,
+        None => args.id.context("name the node with --id or --peer")?,
+    };
+    let path = format!("/api/v1/cluster/nodes/{id}");
+    client.expect(Method::DELETE, &path, None).await?;
     say(&format!(
-        "node {} is no longer a member; stop it, and never use its number again",
-        args.id
+        "node {id} is no longer a member; stop it, and never use its number again"
     ));
     Ok(())
+}
+
+/// The id of the member with this peer address.
+async fn member_at(client: &Client, peer: &Address) -> anyhow::Result<u64> {
+    let seen = client.expect(Method::GET, "/api/v1/cluster", None).await?;
+    let mut nodes = seen["nodes"].as_array().into_iter().flatten();
+    let member = nodes.find(|node| node["peer"] == peer.to_string());
+    let id = member.and_then(|node| node["id"].as_u64());
+    id.with_context(|| {
+        format!("no member has the peer address {peer}; `mesto cluster status` shows them")
+    })
 }
 
 async fn update_node(args: &UpdateNodeArgs) -> anyhow::Result<()> {

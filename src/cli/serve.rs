@@ -20,7 +20,7 @@ use tracing_subscriber::util::SubscriberInitExt as _;
 use tracing_subscriber::{EnvFilter, fmt, reload};
 
 use super::output::print_error;
-use super::rejoin::self_repair;
+use super::rejoin::{auto_join, self_repair};
 use crate::build_info::unoptimised_warning;
 use crate::config::{Config, LogFormat, LogSettings, NodeSettings};
 use crate::node::{RELOAD_LOG_TARGET, Reloader, SetLogLevel};
@@ -64,9 +64,19 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     let folder = config.data_dir(node);
     super::owner::check_store(&folder)?;
     let (mut id, set_log_level) = (node.id, start_log(&config.log)?);
-    if let Some(failure) = self_repair::earlier_failure() {
+    let is_replaced = if let Some(failure) = self_repair::earlier_failure() {
         let repair = self_repair::repair(&args.config, &config, node, failure);
         clients.block_on(Box::pin(repair))?;
+        true
+    } else if auto_join::is_due(&config, node) {
+        if !clients.block_on(Box::pin(auto_join::join(&args.config, &config, node)))? {
+            return Ok(ExitCode::SUCCESS);
+        }
+        true
+    } else {
+        false
+    };
+    if is_replaced {
         (config, text) = Config::load_with_text(&args.config)?;
         id = config.node_or_replacement(id).map_or(id, |node| node.id);
     }
@@ -92,7 +102,7 @@ pub(super) fn run(args: &ServeArgs) -> anyhow::Result<ExitCode> {
     // Work that still blocks after the timeout, such as building a snapshot, is abandoned.
     clients.shutdown_timeout(SHUTDOWN_TIMEOUT);
     consensus.stop();
-    match ended {
+    match ended.map_err(auto_join::restart_after) {
         Ok(()) => Ok(ExitCode::SUCCESS),
         Err(error) if repairs_itself => Err(self_repair::restart_after(error)),
         Err(error) => Err(self_repair::with_advice(error, &folder)),

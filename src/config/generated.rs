@@ -41,9 +41,10 @@ pub fn shared_settings(text: &str) -> anyhow::Result<String> {
     if let Some(mail) = table.get_mut("mail").and_then(toml::Value::as_table_mut) {
         mail.remove("spool");
     }
-    // The newcomer may run a version that refuses this key.
+    // The newcomer may run a version that refuses these keys, and its file lists only itself.
     if let Some(cluster) = table.get_mut("cluster").and_then(toml::Value::as_table_mut) {
         cluster.remove("self_repair");
+        cluster.remove("auto_join");
     }
     Ok(table.to_string())
 }

@@ -139,6 +139,8 @@ pub struct ClusterSettings {
     pub name: String,
     /// Whether a node with a damaged store rejoins its cluster by itself.
     pub self_repair: bool,
+    /// Whether an empty node bootstraps or joins the cluster of the listed nodes by itself.
+    pub auto_join: bool,
 }
 
 /// One `[[nodes]]` entry.
@@ -347,6 +349,7 @@ impl Default for ClusterSettings {
         Self {
             name: "mesto".to_owned(),
             self_repair: false,
+            auto_join: false,
         }
     }
 }

@@ -9,6 +9,7 @@
 
 mod adapter;
 mod alerts;
+mod auto_join;
 mod backup;
 mod disk;
 mod first_admin;
@@ -30,6 +31,7 @@ mod waiting;
 mod webhooks;
 
 pub use adapter::BookingApp;
+pub use auto_join::MustJoin;
 pub use reload::{RELOAD_LOG_TARGET, Reloader, SetLogLevel};
 pub use replica::ClusterReplica;
 pub(crate) use serve::stop_signal;

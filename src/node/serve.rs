@@ -25,6 +25,7 @@ use tokio::runtime::Handle;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::watch;
 
+use super::auto_join::{AutoJoin, MustJoin};
 use super::https::{self, Acceptor, Acme, CertificateMetrics, Https};
 use super::outbound::Outbound;
 use super::rotation::{Secrets, data_key::DataKeyFile};
@@ -141,7 +142,8 @@ pub async fn serve(
     node.check_health().await;
     let is_first_start =
         joining::bootstrap_once(&node, &settings, initial_members(&config)).await?;
-    if node.status().cluster.is_none() {
+    let auto_join = AutoJoin::new(&config, &settings, initial_members(&config));
+    if node.status().cluster.is_none() && auto_join.is_none() {
         tracing::warn!(
             "this node belongs to no cluster yet: after `mesto join` or `mesto rejoin` it only waits for the leader. If its volume is not mounted, mount it. If it has lost its data, run `mesto rejoin`, or `mesto restore` if it was the only node. If it is new, bootstrap a cluster or add it to one"
         );
@@ -161,8 +163,17 @@ pub async fn serve(
     outbound.serve(&service);
     let metrics_token = http_settings.metrics_token.clone();
     let reloading = reloader.run(Arc::clone(&secrets), metrics_token, https.clone());
-    let inviting = is_first_start
-        .then(|| super::first_admin::print_link(Arc::clone(&service), outbound.public_url()));
+    let inviting = super::first_admin::print_link(Arc::clone(&service), outbound.public_url());
+    let joining = async {
+        let has_bootstrapped = match &auto_join {
+            Some(auto_join) if !is_first_start => auto_join.run(&node).await?,
+            _ => is_first_start,
+        };
+        if has_bootstrapped {
+            inviting.await;
+        }
+        std::future::pending::<Result<(), MustJoin>>().await
+    };
     let finding_data_key = Arc::clone(&data_keys).watch(node.clone(), Arc::clone(&service));
     let mut registry = Registry::default();
     registry.register_collector(Box::new(NodeMetrics::new(
@@ -204,7 +215,7 @@ pub async fn serve(
     drop(progress);
     tracing::info!(node = id, version = mesto_service::replica::VERSION, format = node.format(), http = %settings.http, peer = %settings.peer, data = %folder.display(), "serving");
     systemd::ready();
-    let mut watchers = vec![
+    let watchers = [
         tokio::spawn(reloading),
         tokio::spawn(finding_data_key),
         tokio::spawn(systemd::report_status(node.clone())),
@@ -214,7 +225,6 @@ pub async fn serve(
             config.storage.low_disk_mb,
         )),
     ];
-    watchers.extend(inviting.map(tokio::spawn));
 
     let sealing = tokio::spawn(keep_sealed(Arc::clone(&data)));
     let noting = tokio::spawn(joining::note_members(
@@ -224,6 +234,7 @@ pub async fn serve(
     ));
     let ended = tokio::select! {
         name = stop_requested => { tracing::info!(signal = name, "stopping"); Ok(()) }
+        Err(must_join) = Box::pin(joining) => Err(must_join.into()),
         why = node.failed() => {
             // Logged at once: anything that waits for an unresponsive disk may never end.
             tracing::error!(%why, "consensus has failed and will not go on");

@@ -50,6 +50,11 @@ pub(in crate::cli) fn old_data(data: &Path) -> impl Iterator<Item = PathBuf> {
     all.filter(|place| place.is_dir())
 }
 
+/// Whether a rejoin was interrupted in this data directory.
+pub(super) fn is_rejoining(data: &Path) -> bool {
+    data.join(NEW_STORE).exists()
+}
+
 /// The places for the `number`th folder of old data: beside the directory, and inside it.
 fn places(data: &Path, number: u32) -> [PathBuf; 2] {
     let name = format!("{OLD_PREFIX}{number}");

@@ -3,7 +3,9 @@
 //! The new store is made beside the old one, and takes its place only when the cluster has admitted it. The cluster replaces whichever
 //! member has this machine's addresses. So a refused rejoin changes nothing, and an interrupted one can be repeated.
 
+pub(super) mod auto_join;
 mod directory;
+mod restart;
 pub(super) mod self_repair;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -88,7 +90,7 @@ pub(super) async fn run(args: &RejoinArgs) -> anyhow::Result<ExitCode> {
     let patience = Duration::from_secs(args.timeout_s);
     let addresses = match &token {
         Some(token) => token.addresses().iter().cloned().collect(),
-        None => machine.other_addresses(),
+        None => other_addresses(&config, node),
     };
     let remembered = node.read_member_list(&config).map(|list| list.cluster);
     let serving = find_cluster(&addresses, remembered, patience).await?;
@@ -124,6 +126,17 @@ fn is_final(error: &anyhow::Error) -> bool {
     error
         .downcast_ref::<JoinError>()
         .is_none_or(|error| error.is_refusal)
+}
+
+/// The peer addresses of the other members, as far as a node's machine knows them.
+fn other_addresses(config: &Config, node: &NodeSettings) -> BTreeSet<String> {
+    let configured = config.nodes.iter().map(|node| node.peer.to_string());
+    let mut addresses: BTreeSet<String> = configured.collect();
+    if let Some(list) = node.read_member_list(config) {
+        addresses.extend(list.peer_addresses());
+    }
+    addresses.remove(&node.peer.to_string());
+    addresses
 }
 
 /// The addresses at which each cluster serves.
@@ -195,17 +208,6 @@ impl<'a> Machine<'a> {
             node,
             directory,
         })
-    }
-
-    /// The peer addresses of the other members, as far as this machine knows them.
-    fn other_addresses(&self) -> BTreeSet<String> {
-        let configured = self.config.nodes.iter().map(|node| node.peer.to_string());
-        let mut addresses: BTreeSet<String> = configured.collect();
-        if let Some(list) = self.node.read_member_list(self.config) {
-            addresses.extend(list.peer_addresses());
-        }
-        addresses.remove(&self.node.peer.to_string());
-        addresses
     }
 
     /// Replaces the member through one of the `serving` addresses. `repair` names the cluster and the time of a self-repair.

@@ -1,11 +1,6 @@
 //! Self-repair: a node whose store is damaged rejoins its cluster by itself.
-//!
-//! The failed process first re-executes itself, under the same process id. So no thread of the failed node can still write to
-//! the directory, and no supervisor is needed.
 
-use std::os::unix::process::CommandExt as _;
 use std::path::Path;
-use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
@@ -13,13 +8,12 @@ use mesto_raft::{StartError, describe_ms};
 use mesto_service::clock::{Clock as _, SystemClock};
 use mesto_storage::StorageError;
 
-use super::{Machine, serving_clusters};
+use super::restart::{FAILURE_VARIABLE, restart_with};
+use super::{Machine, other_addresses, serving_clusters};
 use crate::cli::output::chain;
 use crate::config::{Config, NodeSettings, Replacement, read_own_member_list};
 use crate::node::{ConsensusFailed, answer_probes};
 
-/// Carries the failure from the failed process to the one that replaces it.
-const FAILURE_VARIABLE: &str = "MESTO_INTERNAL_FAILURE";
 /// The least time between two repairs of one machine. A disk that damages data again needs a person.
 const REPAIR_INTERVAL_MS: u64 = 86_400_000;
 /// How many folders of old data a machine may collect.
@@ -36,17 +30,7 @@ pub(in crate::cli) fn restart_after(error: anyhow::Error) -> anyhow::Error {
     if !(error.is::<StorageError>() || error.is::<StartError>() || error.is::<ConsensusFailed>()) {
         return error;
     }
-    let mut words = std::env::args_os();
-    let name = words.next().unwrap_or_default();
-    let program = std::env::current_exe().unwrap_or_else(|_| name.clone().into());
-    let mut command = Command::new(program);
-    let failure = format!("{error:#}").replace('\0', "");
-    let refusal = command
-        .arg0(name)
-        .args(words)
-        .env(FAILURE_VARIABLE, failure)
-        .exec();
-    tracing::error!(%refusal, "cannot restart for a self-repair");
+    restart_with(FAILURE_VARIABLE, &format!("{error:#}"));
     error
 }
 
@@ -78,7 +62,7 @@ pub(in crate::cli) async fn repair(
             failure,
             "the store is damaged; this node rejoins its cluster as soon as the others have a majority"
         );
-        let addresses = machine.other_addresses();
+        let addresses = other_addresses(config, node);
         let (mut has_warned, mut refusals) = (false, 0);
         loop {
             if let Some(serving) = serving_clusters(&addresses).await.remove(&list.cluster) {

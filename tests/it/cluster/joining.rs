@@ -1,5 +1,6 @@
 //! `mesto init`, `mesto cluster token` and `mesto join` with real processes, each machine in a directory of its own.
 
+mod auto_join;
 mod one_cluster;
 mod rejoin;
 

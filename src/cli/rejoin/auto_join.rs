@@ -1,0 +1,104 @@
+//! `auto_join` before a node starts: an empty machine joins the cluster that serves at the listed addresses, as `mesto rejoin` would.
+//!
+//! [`crate::node`] has the other half, for a node that finds no cluster at its start.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::time::Duration;
+
+use mesto_storage::DataDir;
+
+use super::restart::{EMPTY_VARIABLE, restart_with};
+use super::{Machine, Rejoined, directory, find_cluster, other_addresses};
+use crate::config::{Config, NodeSettings, read_own_member_list};
+use crate::node::{MustJoin, answer_probes, stop_signal};
+
+/// How long one attempt may take, and the pause before the next.
+const PATIENCE: Duration = Duration::from_secs(15);
+const RETRY_PAUSE: Duration = Duration::from_secs(1);
+const WAITING: &str =
+    "this node has no data, and joins its cluster as soon as the other members have a majority";
+
+/// Replaces this process with one that joins, if `error` asks for that. Otherwise returns the error.
+pub(in crate::cli) fn restart_after(error: anyhow::Error) -> anyhow::Error {
+    if error.is::<MustJoin>() {
+        restart_with(EMPTY_VARIABLE, "1");
+    }
+    error
+}
+
+/// Whether the node must join before it starts. If not, it starts with what it has, which may be nothing.
+pub(in crate::cli) fn is_due(config: &Config, node: &NodeSettings) -> bool {
+    let folder = config.data_dir(node);
+    let was_member = node.read_member_list(config).is_some_and(|list| {
+        let mut members = list.members.values();
+        members.any(|it| it.peer == node.peer.to_string())
+    });
+    let is_lost = !DataDir::exists(&folder) && (was_member || directory::is_rejoining(&folder));
+    config.cluster.auto_join && (is_lost || std::env::var_os(EMPTY_VARIABLE).is_some())
+}
+
+/// Joins, however long that takes. Returns `false` if the process is told to stop before.
+pub(in crate::cli) async fn join(
+    config_path: &Path,
+    config: &Config,
+    node: &NodeSettings,
+) -> anyhow::Result<bool> {
+    let addresses = other_addresses(config, node);
+    tracing::warn!(
+        "{WAITING}. If they have lost theirs too, run `mesto recover` or `mesto restore`"
+    );
+    let attempts = async {
+        let mut said = String::new();
+        loop {
+            match attempt(config_path, config, node, &addresses).await {
+                Ok(rejoined) => return rejoined,
+                Err(error) if format!("{error:#}") == said => {}
+                Err(error) => {
+                    said = format!("{error:#}");
+                    tracing::warn!(error = said, "this node cannot join yet");
+                }
+            }
+            tokio::time::sleep(RETRY_PAUSE).await;
+        }
+    };
+    let rejoined = tokio::select! {
+        _ = stop_signal()? => return Ok(false),
+        rejoined = answer_probes(config, node, WAITING, Box::pin(attempts)) => rejoined,
+    };
+    if let Some(Rejoined { node, old_data, .. }) = rejoined {
+        tracing::info!(node, "this node has joined its cluster");
+        let was_empty = std::env::var_os(EMPTY_VARIABLE).is_some();
+        if let Some(old) = old_data.filter(|it| was_empty && read_own_member_list(it).is_none()) {
+            // If it stays, `mesto doctor` names it.
+            let _ = std::fs::remove_dir_all(old);
+        }
+    }
+    Ok(true)
+}
+
+/// `None` if the data is back: somebody has mounted the volume, or restored a backup.
+async fn attempt(
+    config_path: &Path,
+    config: &Config,
+    node: &NodeSettings,
+    addresses: &BTreeSet<String>,
+) -> anyhow::Result<Option<Rejoined>> {
+    let has_data = || {
+        read_own_member_list(&config.data_dir(node)).is_some()
+            || DataDir::exists(&config.data_dir(node)) && std::env::var_os(EMPTY_VARIABLE).is_none()
+    };
+    if has_data() {
+        return Ok(None);
+    }
+    let remembered = node.read_member_list(config).map(|list| list.cluster);
+    let serving = find_cluster(addresses, remembered, Duration::ZERO).await?;
+    let machine = Machine::open(config_path, config, node)?;
+    if has_data() {
+        return Ok(None);
+    }
+    machine
+        .rejoin(None, serving, None, PATIENCE)
+        .await
+        .map(Some)
+}

@@ -1,0 +1,115 @@
+//! `auto_join` in a running node that is empty: it waits to be part of a new cluster, or ends so that its process can join one.
+//!
+//! Only the first listed node bootstraps, and a bootstrap needs an answer from every listed node that it is empty. A machine that
+//! remembers a cluster runs no empty node, and so prevents the bootstrap too.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use futures_util::future::join_all;
+use mesto_raft::{Address, ControlError, Node, serving_cluster};
+use tokio::time::Instant;
+
+use crate::archive::{Archive, Location};
+use crate::config::{BackupSettings, Config, NodeSettings, Replacement};
+
+const POLL: Duration = Duration::from_millis(500);
+/// How long a serving cluster has to call an empty node that is one of its first members.
+const CALL_TIME: Duration = Duration::from_secs(5);
+
+/// Ends a node that must join a cluster under a new id, which needs a new store.
+#[derive(Debug, thiserror::Error)]
+#[error("this node is empty, and must join its cluster")]
+pub struct MustJoin;
+
+pub(super) struct AutoJoin {
+    configured: BTreeMap<u64, Address>,
+    /// The peer addresses of the other listed nodes.
+    others: Vec<String>,
+    is_first: bool,
+    backup: BackupSettings,
+}
+
+impl AutoJoin {
+    /// `None` if it is off, or a cluster has admitted this node already.
+    pub(super) fn new(
+        config: &Config,
+        own: &NodeSettings,
+        configured: BTreeMap<u64, Address>,
+    ) -> Option<Self> {
+        let is_admitted =
+            Replacement::read(&config.data_dir(own)).is_some() || own.join_marker().exists();
+        let others = config.nodes.iter().filter(|it| it.id != own.id);
+        (config.cluster.auto_join && !is_admitted).then(|| Self {
+            configured,
+            others: others.map(|it| it.peer.to_string()).collect(),
+            is_first: config.nodes.first().is_some_and(|it| it.id == own.id),
+            backup: config.backup.clone(),
+        })
+    }
+
+    /// Ends when the node has a cluster, and returns whether it has bootstrapped that.
+    pub(super) async fn run(&self, node: &Node) -> Result<bool, MustJoin> {
+        let (mut serving_since, mut said) = (None, String::new());
+        loop {
+            if node.former_cluster().is_some() {
+                return Err(MustJoin);
+            }
+            let is_empty = node.status().cluster.is_none();
+            let serves = is_empty && self.finds_a_cluster().await;
+            serving_since = serves.then(|| serving_since.unwrap_or_else(Instant::now));
+            let cause = match serving_since {
+                Some(since) if since.elapsed() >= CALL_TIME && node.status().cluster.is_none() => return Err(MustJoin),
+                Some(_) => "a cluster serves, and may be about to call this node".to_owned(),
+                None if self.is_first => match self.bootstrap(node, is_empty).await {
+                    Ok(has_bootstrapped) => return Ok(has_bootstrapped),
+                    Err(cause) => cause,
+                },
+                None if is_empty => "no cluster with a majority answers, and only the first listed node bootstraps one".to_owned(),
+                None => return Ok(false),
+            };
+            if cause != said {
+                tracing::warn!("this node is empty, and waits: {cause}");
+                said = cause;
+            }
+            tokio::time::sleep(POLL).await;
+        }
+    }
+
+    async fn finds_a_cluster(&self) -> bool {
+        let answers = join_all(self.others.iter().map(|it| serving_cluster(it))).await;
+        answers.iter().any(Option::is_some)
+    }
+
+    /// Also finishes a bootstrap that a crash has interrupted. Returns whether it has made the cluster, or why it cannot yet.
+    async fn bootstrap(&self, node: &Node, is_empty: bool) -> Result<bool, String> {
+        if is_empty {
+            tokio::task::block_in_place(|| self.check_archive())?;
+        }
+        match node.initialize(self.configured.clone()).await {
+            Ok(_) => Ok(true),
+            Err(ControlError::AlreadyInitialized) if node.status().cluster.is_some() => Ok(false),
+            Err(error) => Err(format!(
+                "no cluster with a majority answers, and a new one needs every listed node empty: {error}"
+            )),
+        }
+    }
+
+    fn check_archive(&self) -> Result<(), String> {
+        let Some(to) = &self.backup.to else {
+            return Ok(());
+        };
+        let found =
+            Location::parse(to).and_then(|it| Archive::find(&it, &self.backup.s3_options()));
+        match found.as_deref() {
+            Ok([]) => Ok(()),
+            Ok([archive, ..]) => Err(format!(
+                "{} is the backup of an earlier cluster. Restore it, or run `mesto cluster init` to begin anew",
+                archive.location
+            )),
+            Err(error) => Err(format!(
+                "backup.to may hold an earlier cluster, and cannot be read: {error:#}"
+            )),
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! `auto_join`: nodes with one file form a cluster and heal it, and never make a second one.
+
+use std::fs;
+
+use super::super::processes::Cluster;
+
+/// Three stopped nodes. `more` is added to their file.
+fn prepare(more: &str) -> Cluster {
+    Cluster::prepare(3, &format!("[cluster]\nauto_join = true\n{more}"))
+}
+
+async fn formed() -> Cluster {
+    let mut cluster = prepare("");
+    for id in [3, 2, 1] {
+        cluster.spawn(id);
+    }
+    await_voters(&cluster, 3).await;
+    cluster
+}
+
+async fn await_voters(cluster: &Cluster, count: usize) {
+    cluster.ready().await;
+    let has_them = async || {
+        let view = cluster.view(cluster.running()[0]).await.unwrap_or_default();
+        let nodes = view["nodes"].as_array().cloned().unwrap_or_default();
+        nodes.len() == count && nodes.iter().all(|it| it["voter"] == true)
+    };
+    cluster.until("all nodes vote", has_them).await;
+}
+
+/// Kills a node and removes its data, and with `is_whole` also the member list beside that.
+fn lose_volume(cluster: &mut Cluster, id: u64, is_whole: bool) {
+    cluster.kill(id);
+    fs::remove_dir_all(cluster.data(id)).expect("our own folder");
+    if is_whole {
+        fs::remove_file(cluster.data(id).with_extension("members")).expect("our own file");
+    }
+}
+
+async fn await_member_lists(cluster: &Cluster) {
+    let has_list = |id| cluster.data(id).with_extension("members").exists();
+    cluster
+        .until("the members are noted", async || {
+            cluster.running().into_iter().all(has_list)
+        })
+        .await;
+}
+
+/// Starts a node, which must say why it waits, be alive, and not serve.
+async fn assert_waits(cluster: &mut Cluster, id: u64, cause: &str) {
+    let log = cluster.folder().join(format!("node-{id}.log"));
+    let earlier = fs::read_to_string(log).map_or(0, |it| it.len());
+    cluster.spawn(id);
+    let cluster = &*cluster;
+    let says = async || {
+        cluster.logged(id)[earlier..].contains(cause) && cluster.answers(id, "/livez").await
+    };
+    cluster.until(cause, says).await;
+    assert!(!cluster.answers(id, "/readyz").await);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn nodes_form_a_cluster_replace_a_lost_volume_grow_and_shrink() {
+    let mut cluster = formed().await;
+    cluster
+        .until("a link is printed", async || {
+            cluster.logged(1).contains("first administrator")
+        })
+        .await;
+    cluster.space("house", 1).await;
+    let anna = cluster.person("anna").await;
+    let cell = &cluster.cells("house", 0, &anna.token).await[0];
+    assert_eq!(cluster.book_surely(&anna, cell, "key", 1).await.status, 201);
+    await_member_lists(&cluster).await;
+
+    // The first node comes back as 4, which is also the number of the next one in the file.
+    lose_volume(&mut cluster, 1, true);
+    cluster.spawn(1);
+    await_voters(&cluster, 3).await;
+    assert!(!cluster.data(1).with_extension("old-1").exists());
+    let fourth = cluster.extend();
+    cluster.spawn(fourth);
+    await_voters(&cluster, 4).await;
+    assert_eq!(cluster.active(fourth, &anna).await.len(), 1);
+
+    cluster.terminate(fourth);
+    cluster.done(&[
+        "cluster",
+        "remove-node",
+        "--peer",
+        &cluster.addresses(fourth).1,
+    ]);
+    await_voters(&cluster, 3).await;
+    lose_volume(&mut cluster, 2, false);
+    cluster.spawn(2);
+    await_voters(&cluster, 3).await;
+    for id in [1, 2, 3] {
+        assert_eq!(cluster.active(id, &anna).await.len(), 1);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn without_a_majority_of_the_data_nodes_wait_for_a_person() {
+    let mut cluster = formed().await;
+    await_member_lists(&cluster).await;
+    lose_volume(&mut cluster, 1, true);
+    lose_volume(&mut cluster, 2, true);
+    // A survivor needs a moment to notice that it is alone.
+    cluster
+        .until("node 3 stops serving", async || {
+            !cluster.answers(3, "/readyz").await
+        })
+        .await;
+    assert_waits(&mut cluster, 2, "only the first listed node").await;
+    assert_waits(&mut cluster, 1, "node 3 belongs to").await;
+
+    // Now only a member list tells of the cluster.
+    cluster.terminate(1);
+    lose_volume(&mut cluster, 3, false);
+    assert_waits(&mut cluster, 3, "this node has no data").await;
+    let silent = format!("node 3 at {} does not answer", cluster.addresses(3).1);
+    assert_waits(&mut cluster, 1, &silent).await;
+    cluster.terminate(3);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_archive_keeps_empty_nodes_from_making_a_new_cluster() {
+    let archive = tempfile::tempdir().expect("a folder");
+    fs::create_dir(archive.path().join("log")).expect("our own folder");
+    let mut cluster = prepare(&format!(
+        "[backup]\nto = {:?}",
+        archive.path().display().to_string()
+    ));
+    for id in [2, 3] {
+        cluster.spawn(id);
+    }
+    assert_waits(&mut cluster, 1, "the backup of an earlier cluster").await;
+    fs::remove_dir(archive.path().join("log")).expect("our own folder");
+    await_voters(&cluster, 3).await;
+}
