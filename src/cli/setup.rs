@@ -133,10 +133,16 @@ impl MachineArgs {
                 "nobody can connect to --{name} {address}: name this machine there, and listen with --{name}-listen {address}"
             );
             let listen = listen.as_ref().unwrap_or(address);
-            if let Err(error) = TcpListener::bind((listen.host(), listen.port())) {
-                print_error(&format!(
+            match TcpListener::bind((listen.host(), listen.port())) {
+                Ok(_) => {}
+                Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
+                    print_error(&format!(
+                        "note: listening on {listen} needs CAP_NET_BIND_SERVICE, which mesto.service has"
+                    ))
+                }
+                Err(error) => print_error(&format!(
                     "warning: the node could not listen on {listen} now: {error}"
-                ));
+                )),
             }
         }
         self.config(1, false, &with_self_repair("")?)

@@ -24,6 +24,8 @@ const MAX_SECRET_CHARS: usize = 1_024;
 const NEW_SECRET_BYTES: usize = 32;
 /// The mode of a mounted secret: root owns the file, and the service reads it through its group.
 const MOUNTED_MODE: u32 = 0o440;
+/// The mode that Kubernetes gives a private file on a volume, for the pod's `fsGroup`.
+const VOLUME_MODE: u32 = 0o660;
 
 /// Characters that must not be seen. Prints as `[redacted]`.
 #[derive(Clone)]
@@ -156,7 +158,7 @@ impl Secret {
 
 pub(super) fn refuse_exposed(path: &Path, metadata: &fs::Metadata) -> Result<(), SecretError> {
     let mode = metadata.permissions().mode() & 0o777;
-    if mode & 0o077 == 0 || mode == MOUNTED_MODE {
+    if mode & 0o077 == 0 || mode == MOUNTED_MODE || mode == VOLUME_MODE {
         return Ok(());
     }
     let path = path.display().to_string();

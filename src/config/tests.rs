@@ -359,6 +359,8 @@ mod secrets {
             config.cluster_secret(),
             Err(SecretError::Exposed { mode: 0o640, .. })
         ));
+        fs::set_permissions(path, fs::Permissions::from_mode(0o660)).expect("as `fsGroup` does");
+        assert!(config.cluster_secret().is_ok());
     }
 
     #[test]
