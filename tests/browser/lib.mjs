@@ -65,7 +65,7 @@ export const report = (line) => journey.getStore().said.push(`     ${line}`);
 export async function person({ language = "en", dark = false, phone = false, scripts = true, at = 1, still = true, line = null } = {}) {
   const context = await browser.newContext({
     baseURL: line?.address ?? node(at),
-    locale: language === "ru" ? "ru-RU" : "en-GB",
+    locale: { ru: "ru-RU", de: "de-DE" }[language] ?? "en-GB",
     colorScheme: dark ? "dark" : "light",
     viewport: phone ? { width: 360, height: 740 } : { width: 1280, height: 860 },
     deviceScaleFactor: phone ? 2 : 1,
@@ -291,11 +291,21 @@ async function nothingWrong(page, name, runOnly) {
 export const readers = ["en", "ru"].flatMap((language) => [false, true].map((phone) => ({ language, phone })));
 export const called = ({ language, phone }) => `${phone ? "phone" : "desktop"}-${language}`;
 
-/** Looks at a page as it stands: its width, and in light and in dark axe, and a picture for whoever asked for them. */
+/** The visible texts that are drawn smaller than 11 px, also by the scale of a drawing. The editor's canvas has a zoom of its own. */
+const smallTexts = (page) =>
+  page.evaluate(() => {
+    const hasText = (it) => [...it.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim());
+    const shown = [...document.body.querySelectorAll("*")].filter((it) => hasText(it) && it.checkVisibility({ visibilityProperty: true }) && !it.closest(".vh, #canvas"));
+    const size = (it, scale = it.getScreenCTM?.()) => parseFloat(getComputedStyle(it).fontSize) * (scale ? Math.hypot(scale.a, scale.b) : 1);
+    return shown.filter((it) => size(it) < 10.95).map((it) => `${it.closest("svg")?.parentElement.className ?? ""} ${it.tagName}.${it.getAttribute("class")} "${it.textContent.slice(0, 20)}" ${size(it).toFixed(1)} px`);
+  });
+
+/** Looks at a page as it stands: its width, the size of its text, and in light and in dark axe, and a picture for whoever asked for them. */
 export async function looked(page, how, name) {
   await page.evaluate(() => document.fonts.ready);
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
   assert.ok(width <= page.viewportSize().width, `${name} is ${width} wide`);
+  assert.deepEqual((await smallTexts(page)).slice(0, 5), [], `${name} has no text under 11 px`);
   await page.evaluate(axe);
   for (const theme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme: theme });

@@ -304,7 +304,7 @@ fn chart(locale: &Locale, id: &str, bars: &[Bar], csv: &str) -> Markup {
         figure.card.chart {
             figcaption { h2 { (locale.t(id)) } }
             div.bars tabindex="0" {
-                svg viewBox=(format!("0 0 {width} {}", TALL + 56)) role="img" aria-label={ (locale.t(id)) ". " (locale.t("stat-table-below")) } {
+                svg width=(width) viewBox=(format!("0 0 {width} {}", TALL + 56)) role="img" aria-label={ (locale.t(id)) ". " (locale.t("stat-table-below")) } {
                     line x1="0" x2=(width) y1=(TALL + 20) y2=(TALL + 20) {}
                     @for (number, bar) in bars.iter().enumerate() {
                         @let tall = bar.value * TALL / tallest;

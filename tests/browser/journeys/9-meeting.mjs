@@ -47,7 +47,7 @@ export const alone = {
 
     await outsider.goto("/spaces/forum/request");
     await looked(outsider, PHONE, "public-rooms");
-    await outsider.getByRole("link", { name: "Ask for this room: Boardroom" }).click();
+    await outsider.getByRole("button", { name: "Ask for this room: Boardroom" }).click();
     await outsider.selectOption("[name=ends_at]", { label: local(starts + 4 * QUARTER_MS) });
     await outsider.fill("[name=name]", "Client");
     await outsider.fill("[name=email]", "client@example.org");
@@ -68,9 +68,9 @@ export const alone = {
     await desk.getByRole("button", { name: /^Approve/ }).click();
     await toast(desk, "approved");
     await desk.goto(`/bookings/${booking}`);
-    await desk.getByText("Answers and attendees").click();
+    await desk.click("#edit");
     await desk.fill("[name=attendees]", `${invited}\nSpeaker <speaker@example.org>`);
-    await desk.getByRole("button", { name: "Save" }).last().click();
+    await desk.click(".ticket button.main");
     await desk.getByText("Details saved").waitFor();
     await looked(desk, DESKTOP, "meeting");
     await outsider.reload();
