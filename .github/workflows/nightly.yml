@@ -23,14 +23,28 @@ jobs:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: rustup component add clippy rustfmt llvm-tools
-      # It installs the S3 server of the backup checks.
+      # The checks install programs from conda-forge with it.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
       - run: .ci/run --long
 
-  # The only run of scripts/dist before a release.
+  # As a release builds it.
+  arm:
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 120
+    container: rust:1.95-bookworm
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: rustup component add llvm-tools
+      - run: scripts/package packages
+      - run: MESTO_BIN=$PWD/target/dist/mesto scripts/smoke
+
+  # The only run of scripts/dist for x86-64 before a release.
   container:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
