@@ -84,7 +84,7 @@ document.addEventListener("change", ({ target }) => {
   if (!(target instanceof HTMLSelectElement)) return;
   const unit = target.form?.elements.namedItem(target.name.replace(/kinds$/, "unit"));
   if (target.name.endsWith("unit")) target.dataset.isChosen = "yes";
-  else if (target.name.endsWith("kinds") && unit instanceof HTMLSelectElement && "isNew" in (unit.closest("div")?.dataset ?? {}) && !unit.dataset.isChosen) {
+  else if (target.name.endsWith("kinds") && unit instanceof HTMLSelectElement && unit.closest("[data-is-new]") && !unit.dataset.isChosen) {
     unit.value = target.value === "room" ? "hours" : "days";
   }
 });

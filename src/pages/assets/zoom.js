@@ -34,6 +34,8 @@ function zoom(plan, factor, x, y) {
 /** @param {TouchEvent} event */
 const spread = ({ touches: [one, other] }) => Math.hypot(one.clientX - other.clientX, one.clientY - other.clientY);
 
+page.addEventListener("change", ({ target }) => target instanceof Element && target.id === "zoom" && page.classList.remove("zoomed"));
+
 let last = 0;
 page.addEventListener("touchstart", (event) => (last = event.touches.length === 2 ? spread(event) : 0), { passive: true });
 page.addEventListener(

@@ -56,7 +56,7 @@ export const alone = {
     await clicks(member, [`${OFFER} a.offer-desk`, ".ticket button.main"], "booked");
     const [first] = await bookings();
     assert.ok(Date.parse(first.starts_at) < Date.now(), "the running slot is booked");
-    await desk.locator(`#today-late [id="${first.id}"]`).waitFor();
+    await desk.locator(`#today-expected [id="${first.id}"]`).waitFor();
     await member.goto("/");
     await looked(member, phone, "day-check-in");
     await clicks(member, ["form.check-in-due button"], "here");

@@ -131,3 +131,19 @@ async fn the_forms_of_staff_offer_only_the_times_of_the_chosen_kind() {
         }
     }
 }
+
+#[tokio::test]
+async fn another_kind_on_the_sheet_gets_times_that_it_can_be_booked_for() {
+    let app = Fixture::new();
+    let [neva] = set_up(&app, &with_rooms(), ["Neva"]).await;
+    let mut anna = Browser::signed_in(&app, "anna@example.com").await;
+    let link = format!("/spaces/nevsky/book?kind=room&desk={neva}&local_start={TOMORROW}T10:15");
+    let form = anna.open(&link).await.form("/bookings");
+    let page = anna
+        .submit(&form.fill("kind", "desk").fill("apply", "yes"))
+        .await;
+    assert_eq!(
+        anna.submit(&page.form("/bookings")).await.status,
+        StatusCode::SEE_OTHER
+    );
+}

@@ -210,7 +210,9 @@ impl Sheet<'_> {
         let is_named = desk.is_some() && start.is_some() && end > start;
         let mut chosen = choose(day, kind, desk, (start, end));
         if let Some((desk, time)) = &mut chosen {
-            if cells.is_some() || self.form.has("local_start") {
+            // Another desk or kind may have other slots than the times that were chosen before.
+            let is_browsing = date_bar::is_browsing(&|name| self.form.text(name));
+            if cells.is_some() || self.form.has("local_start") || is_browsing || !is_named {
                 *time = in_whole_slots(day, desk, *time);
             }
             if let Some(old) = &self.old {
