@@ -14,6 +14,7 @@ import urllib.request
 
 ACCOUNT = {"email": "first@example.com", "password": "seven desks by the window"}
 BOOKING_PAUSE_S = 0.25
+SLOW_S = 5
 SLOT = datetime.timedelta(minutes=15)
 
 
@@ -87,11 +88,14 @@ class Client:
         headers, began = {**self.headers, "Idempotency-Key": f"request-{next(self.turns)}"}, time.monotonic()
         while True:
             nodes = [node] if node else self.nodes()
-            status, answer = fetch(f"{nodes[next(self.turns) % len(nodes)]}/api/v1{path}", method, body, headers) if nodes else (0, "")
+            url = nodes and f"{nodes[next(self.turns) % len(nodes)]}/api/v1{path}"
+            status, answer = fetch(url, method, body, headers) if url else (0, "no node is in service")
             if 200 <= status < 300:
                 self.longest_s = max(self.longest_s, time.monotonic() - began)
                 return answer
             assert status in (0, 503) and time.monotonic() - began < 60, f"{method} {path}: {status} {answer}"
+            if url and time.monotonic() - began > SLOW_S:
+                print(f"    slow: {method} {url}: {status} {str(answer)[:200]}", flush=True)
             time.sleep(0.1)
 
     def sign_in(self):

@@ -57,7 +57,7 @@ def three_nodes():
     with client.load():
         run(*COMPOSE, "rm", "--stop", "--force", "node-2")
         run("podman", "volume", "rm", "mesto_node-2")
-        run(*COMPOSE, "up", "--detach")
+        run(*COMPOSE, "up", "--detach", "--no-recreate", "node-2")
         eventually("a node without its volume is replaced", lambda: members() == [1, 3, 4])
         run("podman", "healthcheck", "run", second)
         run("podman", "exec", first, "mesto", "cluster", "rotate", "data-key")
