@@ -226,7 +226,15 @@ pub fn run() -> ExitCode {
     match execute(line.command) {
         Ok(code) => code,
         Err(error) => {
-            output::print_error(&format!("error: {}", output::chain(&error)));
+            // systemd sets this for a command whose output goes to the journal, which must not quote the file.
+            let is_logged = std::env::var_os("JOURNAL_STREAM").is_some();
+            let text = match error.downcast_ref() {
+                Some(crate::config::ConfigError::Syntax { .. }) if is_logged => {
+                    crate::node::describe_config_error(&error)
+                }
+                _ => output::chain(&error),
+            };
+            output::print_error(&format!("error: {text}"));
             ExitCode::FAILURE
         }
     }

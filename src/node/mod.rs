@@ -32,6 +32,7 @@ mod webhooks;
 
 pub use adapter::BookingApp;
 pub use auto_join::MustJoin;
+pub(crate) use reload::describe_config_error;
 pub use reload::{RELOAD_LOG_TARGET, Reloader, SetLogLevel};
 pub use replica::ClusterReplica;
 pub(crate) use serve::stop_signal;

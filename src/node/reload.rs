@@ -59,7 +59,7 @@ impl Reloader {
             match tokio::task::block_in_place(reload) {
                 Ok(changes) => changes.log(),
                 Err(error) => tracing::error!(
-                    error = describe(&error),
+                    error = describe_config_error(&error),
                     "cannot reload the configuration; the running one stays in effect"
                 ),
             }
@@ -139,7 +139,7 @@ impl Changes {
 
 /// The error on one line. A TOML error quotes the faulty line as `12 | text`; that is left out, because it may be a secret
 /// that was put into the file by mistake.
-fn describe(error: &anyhow::Error) -> String {
+pub(crate) fn describe_config_error(error: &anyhow::Error) -> String {
     let is_syntax = matches!(error.downcast_ref(), Some(ConfigError::Syntax { .. }));
     let is_quote = |line: &str| {
         let rest = line.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');

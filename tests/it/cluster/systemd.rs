@@ -110,3 +110,18 @@ fn commands_get_the_variables_of_the_service_and_of_the_caller() {
     }
     assert!(!output.contains("MESTO_NODE"), "{output}");
 }
+
+#[test]
+fn the_journal_gets_no_line_of_a_broken_configuration() {
+    let cluster = super::processes::Cluster::prepare(1, "[mail]\nsmtp_password = hunter2");
+    let mut check = cluster.mesto(&["check-config"]);
+    let output = check
+        .env("JOURNAL_STREAM", "8:1")
+        .output()
+        .expect("it runs");
+    let error = String::from_utf8_lossy(&output.stderr);
+    assert!(
+        error.contains("line 3") && !error.contains("hunter2"),
+        "{error}"
+    );
+}
