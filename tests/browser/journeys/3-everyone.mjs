@@ -124,16 +124,14 @@ export const journeys = {
     ]),
   ),
 
-  async "the whole plan is on the first screen, on a phone once it is zoomed out"() {
+  async "desks are large enough to tap, and the whole plan is on the first screen, on a phone zoomed out"() {
     for (const phone of [true, false]) {
       const page = await person({ phone, language: "ru" });
       await page.goto(plan(day(3)));
-      if (phone) {
-        const desk = await page.locator("#plan a.desk .top").first().boundingBox();
-        assert.ok(Math.min(desk.width, desk.height) >= 24, `a desk is ${desk.width} by ${desk.height}`);
-        await page.uncheck("#zoom");
-        await page.evaluate(() => scrollTo(0, 0));
-      }
+      const desk = await page.locator("#plan a.desk .top").first().boundingBox();
+      assert.ok(Math.min(desk.width, desk.height) >= 24, `a desk is ${desk.width} by ${desk.height}`);
+      if (phone) await page.uncheck("#zoom");
+      await page.evaluate(() => scrollTo(0, 0));
       const { x, y, width, height } = await page.locator("#plan .hall").boundingBox();
       const screen = page.viewportSize();
       const bottom = phone ? (await page.locator(".about").boundingBox()).y : screen.height;

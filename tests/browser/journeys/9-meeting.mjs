@@ -54,7 +54,8 @@ export const alone = {
     await outsider.getByLabel("Purpose").fill("Workshop");
     await looked(outsider, PHONE, "public-request");
     await outsider.getByRole("button", { name: "Send the request" }).click();
-    await outsider.getByRole("heading", { name: "Check your email" }).waitFor();
+    // This cluster writes its emails to files.
+    await outsider.getByRole("heading", { name: "Email is turned off" }).waitFor();
     await outsider.waitForLoadState();
     await until(emailedLink, "the link is sent");
     await outsider.goto(emailedLink());
@@ -97,7 +98,7 @@ export const alone = {
     await member.getByRole("link", { name: "Add to calendar" }).waitFor();
     await looked(member, PHONE, "requested");
     await desk.goto("/spaces/forum?kind=room");
-    await desk.getByText("Nook").first().waitFor();
+    await desk.locator("#grid").getByRole("link", { name: "Nook", exact: true }).waitFor();
     await looked(desk, DESKTOP, "rooms");
 
     await signIn(owner, ADMIN);

@@ -188,7 +188,8 @@ export const alone = {
 
   async "edits on a member's page outlast its other forms, and rooms are counted in hours"() {
     const page = await open(ADMIN);
-    await page.goto("/admin/users/farid.fischer@foundry.example");
+    const [{ id }] = (await api("GET", "/admin/users?q=farid.fischer", { token: await token(ADMIN) })).items;
+    await page.goto(`/admin/users/${id}`);
     await page.selectOption("[name=plan]", { label: "Flex 100" });
     await page.fill("[name=note]", "Owes a key");
     await page.locator("#passes > details summary").click();
@@ -196,6 +197,7 @@ export const alone = {
     assert.equal(await page.inputValue("#passes [name=unit]"), "hours");
     await page.locator("#passes form:has([name=unit]) button").click();
     await page.locator("#passes li", { hasText: "1 h" }).waitFor();
+    await page.waitForLoadState();
     assert.deepEqual([await page.locator("[name=plan] :checked").innerText(), await page.inputValue("[name=note]")], ["Flex 100", "Owes a key"]);
 
     await page.goto(`/admin/spaces/foundry/book?kind=room&date=${day(10)}`);
