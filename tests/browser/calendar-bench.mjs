@@ -54,23 +54,30 @@ const { error } = await travel("calendar", async () => {
   }
   assert.ok(times[0] < 50 && times[1] < 10 * times[0], "a week is too slow, or grows faster than its bookings");
 
+  let slowest = 0;
   for (const view of ["day", "week", "month"]) {
-    await page.goto(`/spaces/rooms-50/calendar?view=${view}&date=${DATE}`);
-    await page.locator(view === "month" ? "#agenda table" : "#grid .entry").first().waitFor();
-    const ms = await page.evaluate("new Promise((done) => requestAnimationFrame(() => setTimeout(() => done(performance.now()))))");
-    console.log(`the ${view} is drawn after ${Math.round(Number(ms))} ms`);
-    assert.ok(Number(ms) < 1000, `the ${view} is too slow`);
+    const drawn = [];
+    for (let round = 0; round < 5; round += 1) {
+      await page.goto(`/spaces/rooms-50/calendar?view=${view}&date=${DATE}`);
+      await page.waitForFunction((it) => document.querySelector(it) !== null, view === "month" ? "#agenda table" : "#grid .entry");
+      drawn.push(Math.round(Number(await page.evaluate("new Promise((done) => requestAnimationFrame(() => setTimeout(() => done(performance.now()))))"))));
+    }
+    drawn.sort((one, other) => one - other);
+    console.log(`the ${view} is drawn after ${drawn.join(", ")} ms`);
+    slowest = Math.max(slowest, drawn[2]);
   }
 
   const files = async (/** @type {string} */ path) => {
     await page.goto(path);
-    return page.evaluate(() => performance.getEntriesByType("resource").map((it) => [it.name, /** @type {PerformanceResourceTiming} */ (it).encodedBodySize]));
+    return page.evaluate(() => performance.getEntriesByType("resource").map((it) => it.name));
   };
-  const usual = (await files("/bookings")).map(([name]) => name);
-  const own = (await files(`/spaces/rooms-50/calendar?date=${DATE}`)).filter(([name]) => String(name).includes("/assets/") && !usual.includes(name));
-  const kib = own.reduce((sum, [, bytes]) => sum + Number(bytes), 0) / 1024;
-  console.log(`the calendar's own ${own.length} files: ${kib.toFixed(1)} KiB`);
-  assert.ok(kib > 20 && kib <= 80 && !usual.some((it) => String(it).includes("calendar")), "the calendar is too large, or other pages load it");
+  const usual = await files("/bookings");
+  const own = (await files(`/spaces/rooms-50/calendar?date=${DATE}`)).filter((it) => it.includes("/assets/") && !usual.includes(it));
+  let kib = 0;
+  for (const file of own) kib += Number((await fetch(file, { headers: { "Accept-Encoding": "gzip" } })).headers.get("Content-Length")) / 1024;
+  console.log(`the calendar's own ${own.length} files: ${kib.toFixed(1)} KiB compressed`);
+  assert.ok(slowest < 1000, "a view is drawn too slowly");
+  assert.ok(kib > 20 && kib <= 80 && !usual.some((it) => it.includes("calendar")), "the calendar is too large, or other pages load it");
 });
 if (error) console.error(error);
 process.exit(error ? 1 : 0);

@@ -71,9 +71,6 @@ const { error } = await travel("pictures", async () => {
     await signIn(page);
     await pickDesk(page);
     await save(page, `plan${suffix}`);
-    await page.goto(`/spaces/nevsky?date=${day(ahead)}&kind=room`);
-    await page.locator("#grid .ec-body").waitFor();
-    await save(page, `timeline${suffix}`);
     await page.setViewportSize({ width: 1280, height: 640 });
     await page.goto("/bookings");
     await save(page, `bookings${suffix}`);
@@ -99,6 +96,9 @@ const { error } = await travel("pictures", async () => {
       await admin.goto(path);
       await save(admin, name + suffix);
     }
+    await admin.goto("/spaces/foundry/calendar");
+    await admin.locator("#grid .entry").first().waitFor();
+    await save(admin, `calendar${suffix}`);
   }
 });
 if (error) console.error(error);
