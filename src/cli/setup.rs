@@ -138,7 +138,7 @@ impl MachineArgs {
                 Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
                     print_error(&format!(
                         "note: listening on {listen} needs CAP_NET_BIND_SERVICE, which mesto.service has"
-                    ))
+                    ));
                 }
                 Err(error) => print_error(&format!(
                     "warning: the node could not listen on {listen} now: {error}"
