@@ -150,13 +150,12 @@ pub(super) struct AddNodeArgs {
 }
 
 #[derive(Debug, Args)]
-#[command(group = clap::ArgGroup::new("member").required(true))]
 pub(super) struct RemoveNodeArgs {
     /// The number of the node, as `mesto cluster status` shows it; after a rejoin, that is not the one in the file
-    #[arg(long, value_name = "N", group = "member")]
+    #[arg(long, value_name = "N", required_unless_present = "peer")]
     id: Option<u64>,
     /// The node's address for the other nodes
-    #[arg(long, value_name = "HOST:PORT", group = "member")]
+    #[arg(long, value_name = "HOST:PORT", conflicts_with = "id")]
     peer: Option<Address>,
     #[command(flatten)]
     cluster: ClusterArgs,
