@@ -25,6 +25,8 @@ struct Replayed {
     ever: BTreeSet<BookingId>,
     /// The bookings that are checked in at their current place.
     came: BTreeSet<BookingId>,
+    /// The index of the last entry in which somebody used a device. Its events have no user either, but are no timer's.
+    device_used_at: Option<u64>,
     imported: usize,
 }
 
@@ -146,6 +148,8 @@ impl Replayed {
             EventKind::CheckedIn { booking, .. } => {
                 self.came.insert(booking);
             }
+            EventKind::DeviceUsed { .. } => self.device_used_at = Some(event.index),
+            EventKind::Cancelled { .. } if self.device_used_at == Some(event.index) => {}
             // A running booking keeps its check-in.
             EventKind::Moved { from, .. } if from.contains(event.at) => {}
             // A moved booking needs a new check-in.

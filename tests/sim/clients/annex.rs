@@ -1,7 +1,7 @@
 //! Stories in an annex: a space that is always open, and that only one story uses. So each step can count on the one before.
 
 use mesto_booking::{
-    Command, Instant, Interval, Placement,
+    Actor, Command, Instant, Interval, Placement,
     command::Grid,
     format::Since,
     instant::HOUR_MS,
@@ -125,13 +125,19 @@ impl Client {
             .await?;
         self.propose(Command::UndoBooking { since, booking })
             .await?;
-        let body = json!({"desk": desks[1], "starts_at": instant(next + 1), "user": email});
-        let made = self.order(post("bookings", body)).await?.body;
-        let booking = text(&made, "id").parse().ok()?;
-        self.propose(Command::UndoCreation {
-            since: Since,
-            booking,
-        })
+        let body = json!({"desk": desks[1], "starts_at": instant(next + 1)});
+        let made = self.body_of(post("bookings", body).token(&token)).await?;
+        let (booking, maker) = (
+            text(&made, "id").parse().ok()?,
+            text(&made, "user").parse().ok()?,
+        );
+        self.propose_as(
+            Actor::Member(maker),
+            Command::UndoCreation {
+                since: Since,
+                booking,
+            },
+        )
         .await
     }
 

@@ -207,12 +207,16 @@ impl Client {
 
     /// Has a node propose a command of the operator's as it is.
     pub(super) async fn propose(&mut self, command: Command) -> Option<()> {
+        self.propose_as(Actor::Operator, command).await
+    }
+
+    pub(super) async fn propose_as(&mut self, actor: Actor, command: Command) -> Option<()> {
         let envelope = Envelope {
             month: Default::default(),
             timing: Default::default(),
             dedup: DedupKey::for_anonymous("simulation", &self.key()),
             fingerprint: Fingerprint::of(&[]),
-            actor: Actor::Operator,
+            actor,
             command,
             draw: None,
         };
