@@ -130,7 +130,7 @@ impl Sheet<'_> {
         Ok(Some(weekdays).filter(|it| *it != weekdays_of(series)))
     }
 
-    /// What the form changes. All else stays as each date has it.
+    /// Returns the edit that the form asks for. Each date keeps the fields that were not edited.
     async fn series_edit(
         &self,
         series: &Series,

@@ -394,7 +394,7 @@ impl Sheet<'_> {
         } } }
     }
 
-    /// What the booking comes to, and the button.
+    /// Renders the total, the use of allowances, and the button.
     fn summary(&self, shown: &Shown<'_>, is_short: bool) -> Markup {
         let (ctx, locale, day) = (self.ctx, &self.ctx.locale, shown.place.day());
         let Some((desk, time)) = &shown.place.chosen else {
