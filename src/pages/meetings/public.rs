@@ -2,10 +2,7 @@
 
 use axum::extract::{Path, RawQuery};
 use maud::{Markup, html};
-use mesto_api::{
-    extract::ClientAddress, meetings::wire::request::RoomRequest, problem::Problem,
-    spaces::wire::parse_minute,
-};
+use mesto_api::{extract::ClientAddress, meetings::wire::request::RoomRequest, problem::Problem};
 use mesto_booking::{
     Instant, Interval, bookings::booking::BookingStatus, ids::DeskId, instant::HOUR_MS,
     meetings::approval::Approval, spaces::layout::Space, text::TimeZoneName,
@@ -100,13 +97,7 @@ async fn page(
     value: &(dyn Fn(&str) -> String + Sync),
     sent: Option<(&Form, Option<&Problem>)>,
 ) -> PageResult {
-    // The calendar names times on the space's clock.
-    let clock = |name| {
-        let text = value(name);
-        let (date, time) = text.split_once('T')?;
-        Some((date.parse().ok()?, parse_minute(time.get(..5)?)?))
-    };
-    let dragged = [clock("local_start"), clock("local_end")];
+    let dragged = ["local_start", "local_end"].map(|it| dates::clock_time(&value(it)));
     let (locale, date) = (
         &ctx.locale,
         dragged[0]

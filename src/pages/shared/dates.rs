@@ -196,6 +196,14 @@ pub fn local_date(at: Instant, zone: &TimeZoneName) -> LocalDate {
     LocalTime::of(at, zone).date
 }
 
+/// Parses a local date and minute as the calendar sends them: `2026-03-03T09:00`, with or without seconds.
+#[must_use]
+pub fn clock_time(text: &str) -> Option<(LocalDate, u16)> {
+    let (date, time) = text.split_once('T')?;
+    let minute = mesto_api::spaces::wire::parse_minute(time.get(..5)?)?;
+    Some((date.parse().ok()?, minute))
+}
+
 /// The year of an instant, in UTC.
 #[must_use]
 pub fn year(at: Instant) -> u16 {

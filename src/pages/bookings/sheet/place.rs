@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use maud::{Markup, html};
-use mesto_api::{bookings::wire::booking::BookingRequest, spaces::wire::parse_minute};
+use mesto_api::bookings::wire::booking::BookingRequest;
 use mesto_booking::{
     Instant, Interval,
     ids::DeskId,
@@ -57,9 +57,8 @@ impl Sheet<'_> {
     fn typed_time(&self, zone: &TimeZoneName) -> (Option<Instant>, Option<Instant>) {
         // The calendar knows only the space's clock.
         let local = |name| {
-            let text = self.form.text(name);
-            let (date, time) = text.split_once('T')?;
-            at_clock(zone, date.parse().ok()?, parse_minute(time.get(..5)?)?)
+            let (date, minute) = dates::clock_time(&self.form.text(name))?;
+            at_clock(zone, date, minute)
         };
         if let Some(start) = local("local_start") {
             let dragged = self.old.as_ref().filter(|_| self.form.has(DRAGGED));
