@@ -178,8 +178,12 @@ impl Entry<'_> {
         };
         match topic {
             _ if is_first => {
-                attendee.emailed = attendee.emailed
-                    || self.admit_recipient(booking, address, attendee.user.is_some());
+                if !attendee.emailed
+                    && self.admit_recipient(booking, address, attendee.user.is_some())
+                {
+                    attendee.emailed = true;
+                    self.mark_emailed_in_series(booking, attendee);
+                }
             }
             Topic::Changed => {
                 let has_opted_out = attendee.user.is_none()

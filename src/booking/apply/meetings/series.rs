@@ -17,6 +17,8 @@ pub(in crate::apply) struct SeriesNotes {
     emails: Vec<DueEmail>,
     /// Everybody whom any date of one series lists, in order of number. It is read when the first person is added.
     people: Option<(SeriesId, Vec<Listed>)>,
+    /// The attendees who have been marked as emailed on all their dates.
+    marked: Vec<(SeriesId, u16)>,
 }
 
 #[derive(Clone)]
@@ -94,6 +96,26 @@ impl Entry<'_> {
                     topic,
                 },
             );
+        }
+    }
+
+    /// An invitation to one date of a series describes every date that lists its recipient, so they must be told when any of those
+    /// changes. The caller saves the attendee of this date.
+    pub(super) fn mark_emailed_in_series(&mut self, booking: &Booking, attendee: &Attendee) {
+        let key = booking.recurring_event().map(|id| (id, attendee.number));
+        let Some((series, number)) = key.filter(|it| !self.series.marked.contains(it)) else {
+            return;
+        };
+        self.series.marked.push((series, number));
+        let stored = keys::SERIES.get(self.store, series);
+        for date in stored.into_iter().flat_map(|it| it.bookings()) {
+            if let Some(mut other) = keys::ATTENDEE.get(self.store, (date, number))
+                && !other.emailed
+                && other.person.email == attendee.person.email
+            {
+                other.emailed = true;
+                keys::ATTENDEE.put(self.store, (date, number), &other);
+            }
         }
     }
 

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{
-    path, people, to, token_of,
+    calendar_of, path, people, to, token_of,
     weekly::{club, series_path, starts},
 };
 use crate::{
@@ -97,6 +97,32 @@ async fn a_date_that_is_booked_again_is_not_listed_as_cancelled() {
     }
     let text = &to(&inbox, "anna").last().expect("an email").text;
     assert!(!text.contains("Not on"), "{text}");
+}
+
+#[tokio::test]
+async fn an_attendee_who_was_invited_late_is_told_of_every_date() {
+    let (club, mut inbox) = (club().await, Vec::new());
+    let names = Vec::from_iter((0..21).map(|it| format!("guest{it}")));
+    let invited = Vec::from_iter(names.iter().map(String::as_str));
+    let series = club
+        .weekly("2026-03-17", json!({"attendees": people(&invited)}))
+        .await;
+    club.deliver(&mut inbox).await;
+    assert!(to(&inbox, "guest20").is_empty());
+    let date = |number: usize, suffix| path(&series["bookings"][number], suffix);
+    // Staff have no daily limit.
+    let moved = patch(&date(2, "")).json(&json!({"starts_at": local("03-18", 9)}));
+    let removed = patch(&date(0, "")).json(&json!({"attendees": people(&invited[..20])}));
+    for (name, call, dates) in [
+        ("desk", moved, &["03-03", "03-10", "03-18"][..]),
+        ("anna", removed, &["03-10", "03-18"]),
+        ("anna", post(&date(1, "/cancel")), &["03-18"]),
+    ] {
+        succeeded(club.call(name, call).await);
+        club.deliver(&mut inbox).await;
+        let shown = calendar_of(&inbox, "guest20");
+        assert_eq!(Vec::from_iter(shown.iter().map(|it| &it[..5])), dates);
+    }
 }
 
 #[tokio::test]
