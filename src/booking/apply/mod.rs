@@ -224,7 +224,7 @@ impl<'a> Entry<'a> {
         self.settle_marked();
         self.promote_waitlist();
         self.announce_requests();
-        self.record_series_emails();
+        self.record_series_notes();
         // A refusal carries no secrets.
         let draw = draw.filter(|_| result.is_ok());
         let is_transient = result.as_ref().is_err_and(Refusal::is_transient);

@@ -50,7 +50,7 @@ impl Entry<'_> {
         }
         self.promote_waitlist();
         self.announce_requests();
-        self.record_series_emails();
+        self.record_series_notes();
         self.actor = principal;
         let next = keys::timer::first(self.store).map(|timer| timer.due);
         self.head.next_due = next;

@@ -1,5 +1,7 @@
 //! Keeps the dates of a recurring event together: a person has one number on all of them, and gets one email for an entry.
 
+use std::collections::BTreeSet;
+
 use crate::{
     apply::Entry,
     bookings::booking::Booking,
@@ -19,6 +21,8 @@ pub(in crate::apply) struct SeriesNotes {
     people: Option<(SeriesId, Vec<Listed>)>,
     /// The attendees who have been marked as emailed on all their dates.
     marked: Vec<(SeriesId, u16)>,
+    /// The dates that this has changed. Each gets one record, however many attendees were marked.
+    marked_dates: BTreeSet<BookingId>,
 }
 
 #[derive(Clone)]
@@ -74,9 +78,15 @@ impl Entry<'_> {
     }
 
     #[inline]
-    pub(in crate::apply) fn record_series_emails(&mut self) {
-        if self.series.emails.is_empty() {
+    pub(in crate::apply) fn record_series_notes(&mut self) {
+        if self.series.emails.is_empty() && self.series.marked_dates.is_empty() {
             return;
+        }
+        let notes = std::mem::take(&mut self.series);
+        for date in notes.marked_dates {
+            if let Some(booking) = keys::BOOKING.get(self.store, date) {
+                self.record_details_changed(&booking);
+            }
         }
         for DueEmail {
             series,
@@ -84,7 +94,7 @@ impl Entry<'_> {
             space,
             booking,
             topic,
-        } in std::mem::take(&mut self.series).emails
+        } in notes.emails
         {
             self.record(
                 space,
@@ -108,13 +118,15 @@ impl Entry<'_> {
         };
         self.series.marked.push((series, number));
         let stored = keys::SERIES.get(self.store, series);
-        for date in stored.into_iter().flat_map(|it| it.bookings()) {
+        let dates = stored.into_iter().flat_map(|it| it.bookings());
+        for date in dates.filter(|it| *it != booking.id) {
             if let Some(mut other) = keys::ATTENDEE.get(self.store, (date, number))
                 && !other.emailed
                 && other.person.email == attendee.person.email
             {
                 other.emailed = true;
                 keys::ATTENDEE.put(self.store, (date, number), &other);
+                self.series.marked_dates.insert(date);
             }
         }
     }
