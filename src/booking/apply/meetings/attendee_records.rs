@@ -130,6 +130,12 @@ impl Entry<'_> {
                 if attendee.user == Some(user.id) && attendee.person.email == user.email {
                     self.unindex_attendee(booking, &attendee);
                     attendee.user = None;
+                    // As a member's, the address got its invitation despite the daily limit, so it must be told of changes.
+                    let meeting = self.stored_booking(booking);
+                    if !attendee.emailed && meeting.user != user.id {
+                        attendee.emailed = true;
+                        self.record_details_changed(&meeting);
+                    }
                     keys::ATTENDEE.put(self.store, (booking, attendee.number), &attendee);
                     self.index_attendee(booking, &attendee);
                 }

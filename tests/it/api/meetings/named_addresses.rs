@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::path;
+use super::{calendar_of, path};
 use crate::api::{
     club::{Club, email, local, succeeded},
     fixture::{OPERATOR, delete, get, patch, post},
@@ -44,6 +44,24 @@ async fn an_invitation_stays_with_an_address_that_was_never_verified() {
     club.app.register(&email("client")).await;
     club.verify("client").await;
     assert_eq!(invitations(&club, "client").await, 1);
+}
+
+#[tokio::test]
+async fn an_address_that_its_account_has_left_is_told_of_a_cancellation() {
+    let (club, mut inbox) = (Club::new(&["anna", "client"]).await, Vec::new());
+    // Anna is not verified, so she can have only members emailed.
+    let booking = club
+        .meeting("anna", ("03-03", 9, 10), inviting("client"))
+        .await;
+    club.deliver(&mut inbox).await;
+    assert_eq!(calendar_of(&inbox, "client").len(), 1);
+    let change = patch("/api/v1/admin/users/client@example.com").token(OPERATOR);
+    club.app
+        .succeeds(change.json(&json!({"email": email("other")})))
+        .await;
+    succeeded(club.call("anna", post(&path(&booking, "/cancel"))).await);
+    club.deliver(&mut inbox).await;
+    assert_eq!(calendar_of(&inbox, "client"), [""; 0]);
 }
 
 #[tokio::test]
