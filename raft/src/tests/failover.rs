@@ -119,6 +119,7 @@ async fn a_short_silence_is_waited_out_and_makes_the_followers_patient_for_a_min
 }
 
 #[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
 async fn distant_peers_and_slow_disks_cause_no_election() {
     for (seed, (way_ms, simulated_sync_ms)) in (20..).zip([(50, 0), (0, 500), (50, 500)]) {
         let tuning = Tuning {

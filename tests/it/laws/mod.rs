@@ -45,8 +45,10 @@ use self::{
 };
 use crate::rng::Rng;
 
-const QUICK_STEPS: u64 = 6_000;
-/// A run goes on up to this length while it has not reached everything, because each new action changes what the seeds reach.
+const QUICK_STEPS: u64 = 1_000;
+/// A run of at least this length must reach everything.
+const FULL_STEPS: u64 = 6_000;
+/// Such a run goes on up to this length while it has not reached everything, because each new action changes what the seeds reach.
 const COVERAGE_STEPS: u64 = 20_000;
 const STEPS_PER_SCENARIO: u64 = 100;
 
@@ -186,10 +188,20 @@ fn setting(name: &str) -> Option<u64> {
 async fn the_laws_hold_with_random_features_and_calls() {
     let first = setting("MESTO_LAWS_SEED").unwrap_or(1);
     let steps = setting("MESTO_LAWS_STEPS").unwrap_or(QUICK_STEPS);
+    check_laws(first, steps).await;
+}
+
+#[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
+async fn a_full_run_keeps_the_laws_and_reaches_everything() {
+    check_laws(1, FULL_STEPS).await;
+}
+
+async fn check_laws(first: u64, steps: u64) {
     let (coverage, mut found) = (Coverage::default(), BTreeMap::new());
     for seed in first..first + steps.max(COVERAGE_STEPS).div_ceil(STEPS_PER_SCENARIO) {
         if (seed - first) * STEPS_PER_SCENARIO >= steps
-            && (steps < QUICK_STEPS || coverage.missing().is_empty())
+            && (steps < FULL_STEPS || coverage.missing().is_empty())
         {
             break;
         }
@@ -211,8 +223,7 @@ async fn the_laws_hold_with_random_features_and_calls() {
         found.is_empty(),
         "broken laws and their seeds: {found:#?}\nnot reached: {missing:?}"
     );
-    // A replay of a few seeds need not reach everything.
-    if steps >= QUICK_STEPS {
+    if steps >= FULL_STEPS {
         assert_eq!(missing, Vec::<String>::new(), "never reached");
     }
 }

@@ -60,6 +60,7 @@ async fn assert_waits(cluster: &mut Cluster, id: u64, cause: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+#[ignore = "long; scripts/verify runs it"]
 async fn nodes_form_a_cluster_replace_a_lost_volume_grow_and_shrink() {
     let mut cluster = formed().await;
     cluster

@@ -13,11 +13,24 @@ mod book;
 use self::book::Owner;
 
 const STEPS: u64 = 150;
+const QUICK_SEEDS: u64 = 2;
+/// A run of at least this many scenarios must reach every case.
+const FULL_SEEDS: u64 = 12;
 
 #[tokio::test(start_paused = true)]
 async fn a_month_stays_as_it_was_invoiced() {
     let first = super::setting("MESTO_LAWS_SEED").unwrap_or(1);
-    let seeds = super::setting("MESTO_LAWS_STEPS").map_or(12, |it| it.div_ceil(3 * STEPS));
+    let seeds = super::setting("MESTO_LAWS_STEPS").map_or(QUICK_SEEDS, |it| it.div_ceil(3 * STEPS));
+    check_months(first, seeds).await;
+}
+
+#[tokio::test(start_paused = true)]
+#[ignore = "long; scripts/verify runs it"]
+async fn a_full_run_keeps_every_month_and_reaches_every_case() {
+    check_months(1, FULL_SEEDS).await;
+}
+
+async fn check_months(first: u64, seeds: u64) {
     let mut seen = std::collections::BTreeSet::new();
     for seed in first..first + seeds {
         let mut owner = Owner::new(seed).await;
@@ -44,7 +57,7 @@ async fn a_month_stays_as_it_was_invoiced() {
     let missing = Vec::from_iter(
         cases
             .into_iter()
-            .filter(|it| seeds >= 12 && !seen.contains(*it)),
+            .filter(|it| seeds >= FULL_SEEDS && !seen.contains(*it)),
     );
     assert_eq!(missing, [""; 0], "never reached");
 }
