@@ -48,7 +48,7 @@ use peers::hiqlite::Hiqlite;
 use peers::mesto::Mesto;
 use peers::postgres::{Postgres, Style};
 use peers::{BOTH_PATTERNS, BOTH_WAYS, Peer, Place, SharedFixture};
-use plan::{Cell, Fixture, cells};
+use plan::{Cell, Fixture, Pattern, cells};
 use results::{About, Check, PeerResult, Results};
 
 /// Every peer by its short name, in the order in which they are measured.
@@ -164,6 +164,9 @@ struct Run {
     /// Few clients and a second for each figure: shows that everything runs, and nothing else
     #[arg(long)]
     quick: bool,
+    /// Only different desks, without the hot desk and the baseline
+    #[arg(long)]
+    short: bool,
     /// Only these, in this order
     #[arg(long, value_delimiter = ',', value_name = "NAMES", value_parser = ALL)]
     only: Option<Vec<String>>,
@@ -259,7 +262,11 @@ async fn measure_all(run: &Run) -> anyhow::Result<ExitCode> {
     procs::allow_open_files(OPEN_FILES)?;
     let machine = machine::look(&plan.place.data, &run.common.commit);
     let baseline_clients: Vec<u32> = plan.clients.iter().copied().filter(|n| *n <= 256).collect();
-    let baseline = peers::baseline::measure(&plan.place, plan.spans, &baseline_clients).await?;
+    let baseline = if run.short {
+        None
+    } else {
+        Some(peers::baseline::measure(&plan.place, plan.spans, &baseline_clients).await?)
+    };
     let mut measured = Vec::new();
     for name in run.only.clone().unwrap_or_else(installed) {
         eprintln!("--- {name}");
@@ -275,7 +282,7 @@ async fn measure_all(run: &Run) -> anyhow::Result<ExitCode> {
         seconds: plan.spans.window.as_secs(),
         warmup_ms: u64::try_from(plan.spans.warmup.as_millis())?,
         quick: run.quick,
-        baseline: Some(baseline),
+        baseline,
         peers: measured,
     };
     report::write(&results, &run.common.out)?;
@@ -318,8 +325,13 @@ impl Plan {
         } else {
             (run.seconds, WARMUP)
         };
+        let patterns = if run.short {
+            &[Pattern::Different]
+        } else {
+            BOTH_PATTERNS
+        };
         Ok(Self {
-            cells: cells(&clients, BOTH_PATTERNS, BOTH_WAYS),
+            cells: cells(&clients, patterns, BOTH_WAYS),
             clients,
             spans: Spans {
                 warmup,
@@ -333,9 +345,11 @@ impl Plan {
     /// Measures one peer. One that cannot be started is told in the report, and does not keep the others from running.
     async fn measure(&self, name: &str, place: &Place) -> PeerResult {
         let most = self.clients.iter().copied().max().unwrap_or(1);
-        // The bare file is a hundred times as quick as the others, and would use their calendar up.
-        let users = most.max(if name == "file" { 16_384 } else { 64 });
-        let fixture: SharedFixture = Arc::new(Fixture::new(users));
+        // A longer run needs more slots. The bare file is dozens of times as quick as the others.
+        let users_per_second = if name == "file" { 2_048 } else { 64 };
+        let seconds = (self.spans.warmup + self.spans.window).as_secs();
+        let users = u32::try_from(seconds * users_per_second).unwrap_or(u32::MAX);
+        let fixture: SharedFixture = Arc::new(Fixture::new(users.max(most)));
         let with = |style| Postgres::start(style, place, &fixture);
         let done = match name {
             "mesto" => {
