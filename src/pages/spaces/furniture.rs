@@ -6,6 +6,8 @@
 use maud::{Markup, Render, html};
 use mesto_booking::spaces::layout::{Desk, DeskKind, Size};
 
+use super::DeskState;
+
 /// From the edge of a table to the far edge of its chair, in plan units (centimetres).
 const CHAIR_DEPTH: f64 = 50.0;
 /// The font size that the style gives to labels.
@@ -38,8 +40,10 @@ impl Shape {
     }
 
     /// Draws the chair, its occupant, the desk top, the items on it and the marks of all states. The style sheet shows only the
-    /// marks of the current state.
-    pub(super) fn draw(self, features: &[&str], rotation: u16) -> Markup {
+    /// marks of the current state. A desk whose state no script changes has that as `fixed`, and leaves out what stays hidden.
+    pub(super) fn draw(self, features: &[&str], rotation: u16, fixed: Option<DeskState>) -> Markup {
+        let has_occupant = fixed != Some(DeskState::Free);
+        let has_sign = !matches!(fixed, Some(DeskState::Free | DeskState::Taken));
         let turn = (rotation != 0).then(|| format!("rotate({rotation})"));
         let back = (rotation != 0).then(|| format!("rotate(-{rotation})"));
         let (x, y) = (self.half_width, self.half_depth);
@@ -49,17 +53,21 @@ impl Shape {
                 rect.ring x=(Units(-x - 8.0)) y=(Units(-y - 8.0)) width=(Units(2.0 * x + 16.0)) height=(Units(2.0 * y + 16.0)) rx="16" {}
                 @if is_desk {
                     path.chair d={ "M-24" (Units(-y - 14.0)) "h48v-12a16 16 0 0 0-16-16h-16a16 16 0 0 0-16 16z" } {}
-                    g.sitting { ellipse cx="0" cy=(Units(-y - 26.0)) rx="30" ry="15" {} circle cx="0" cy=(Units(-y - 20.0)) r="13.5" {} }
+                    @if has_occupant {
+                        g.sitting { ellipse cx="0" cy=(Units(-y - 26.0)) rx="30" ry="15" {} circle cx="0" cy=(Units(-y - 20.0)) r="13.5" {} }
+                    }
                 }
                 rect.top x=(Units(-x)) y=(Units(-y)) width=(Units(2.0 * x)) height=(Units(2.0 * y)) rx="10" {}
                 @if is_desk && features.contains(&"monitor") { path.thing d={ "M-22 " (Units(y - 10.0)) "h44" } {} }
                 @if is_desk && features.contains(&"lamp") { circle.thing cx=(Units(x - 14.0)) cy=(Units(y - 14.0)) r="5" {} }
-                g.sign transform={ "translate(" (Units(x - 14.0)) " " (Units(12.0 - y)) ")" } { g transform=[back] {
-                    circle r="15" {}
-                    path.tick d="M-6.5 .5l4.5 4.5L7-5" {}
-                    path.cross d="M-5.5-5.5l11 11M5.5-5.5l-11 11" {}
-                    path.clock d="M0-7.5V0l5 3.5" {}
-                } }
+                @if has_sign {
+                    g.sign transform={ "translate(" (Units(x - 14.0)) " " (Units(12.0 - y)) ")" } { g transform=[back] {
+                        circle r="15" {}
+                        path.tick d="M-6.5 .5l4.5 4.5L7-5" {}
+                        path.cross d="M-5.5-5.5l11 11M5.5-5.5l-11 11" {}
+                        path.clock d="M0-7.5V0l5 3.5" {}
+                    } }
+                }
             }
         }
     }

@@ -142,7 +142,7 @@ fn legend(view: &View<'_>) -> Markup {
         ul.legend {
             @for state in states {
                 li {
-                    svg viewBox="-78 -98 156 148" aria-hidden="true" class={ "desk " (state.name()) } { (Shape::usual(DeskKind::Desk).draw(&[], 0)) }
+                    svg viewBox="-78 -98 156 148" aria-hidden="true" class={ "desk " (state.name()) } { (Shape::usual(DeskKind::Desk).draw(&[], 0, Some(state))) }
                     span { (view.state_label(state)) }
                 }
             }
@@ -344,7 +344,7 @@ fn desk(drawing: &Drawing<'_>, spot: &DrawnDesk<'_>, scale: f64) -> Markup {
     };
     let features: Vec<&str> = desk.features.iter().map(Amenity::as_str).collect();
     let inner = html! {
-        (Shape::of(desk).draw(&features, rotation))
+        (Shape::of(desk).draw(&features, rotation, (!drawing.live).then_some(spot.state)))
         (label(desk))
         @if let Some(person) = &spot.person { text.person { (person) } }
     };
