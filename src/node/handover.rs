@@ -11,7 +11,7 @@ use mesto_raft::Node;
 use mesto_service::Service;
 use mesto_service::doctor::{MAIL_OUTAGE, is_sound};
 use mesto_service::replica::ClusterView;
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, sleep};
 
 use super::supervisor::CHECK_INTERVAL;
 use crate::archive::BackupMetrics;
@@ -40,7 +40,7 @@ pub(super) async fn watch(node: Node, service: Arc<Service>, backup: BackupMetri
                 "this leader cannot send emails or ship the backup, so it lets another node try"
             );
             match node.transfer_leader(Some(to)).await {
-                Ok(()) => drop(timeout(REPEAT_PAUSE, await_working_leader(&service)).await),
+                Ok(()) => pause_after_handover(|| leader_fails(&service)).await,
                 Err(error) => tracing::warn!(%error, "cannot hand over"),
             }
         }
@@ -48,19 +48,24 @@ pub(super) async fn watch(node: Node, service: Arc<Service>, backup: BackupMetri
     }
 }
 
-/// Waits until the leader has reported no failure for longer than it takes to notice one.
-async fn await_working_leader(service: &Service) {
-    let mut failed_at = Instant::now();
-    while failed_at.elapsed() < 3 * FAILURE_TIME {
+/// Waits until the leaders have reported no failure for longer than it takes to notice one, and at most for [`REPEAT_PAUSE`].
+async fn pause_after_handover(leader_fails: impl Fn() -> bool) {
+    let began = Instant::now();
+    let mut failed_at = began;
+    while failed_at.elapsed() < 3 * FAILURE_TIME && began.elapsed() < REPEAT_PAUSE {
         sleep(CHECK_INTERVAL).await;
-
-        let leader = service.replica().cluster().leader;
-        let report = leader.and_then(|leader| service.node_reports().remove(&leader));
-        let is_failure = |(kind, _): &(String, String)| kind == MAIL_OUTAGE || kind == "backup";
-        if report.is_none_or(|report| report.problems.iter().any(is_failure)) {
+        if leader_fails() {
             failed_at = Instant::now();
         }
     }
+}
+
+/// Whether the leader reports that its emails or its backup fail, or reports nothing.
+fn leader_fails(service: &Service) -> bool {
+    let leader = service.replica().cluster().leader;
+    let report = leader.and_then(|leader| service.node_reports().remove(&leader));
+    let is_failure = |(kind, _): &(String, String)| kind == MAIL_OUTAGE || kind == "backup";
+    report.is_none_or(|report| report.problems.iter().any(is_failure))
 }
 
 /// A server that refuses the login or the emails would refuse them from any node.
@@ -89,4 +94,19 @@ fn next_voter(view: &ClusterView) -> Option<u64> {
     sound
         .map(|node| node.id)
         .min_by_key(|id| (*id < view.node, *id))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(start_paused = true)]
+    async fn a_node_hands_over_again_once_another_leader_has_worked_or_after_an_hour() {
+        // A new leader takes some time to notice that it fails too.
+        for (failing_s, pause_s) in [(0..0, 60), (30..100, 159), (30..u64::MAX, 3_600)] {
+            let began = Instant::now();
+            pause_after_handover(|| failing_s.contains(&began.elapsed().as_secs())).await;
+            assert_eq!(began.elapsed().as_secs(), pause_s, "{failing_s:?}");
+        }
+    }
 }
