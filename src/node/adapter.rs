@@ -7,8 +7,7 @@ use std::ops::RangeInclusive;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 
 use mesto_booking::data_key::{self, Lost};
-use mesto_booking::ledger::{EventKind, Record};
-use mesto_booking::{Actor, Instant, Order, Pair, Store, StoreMut, query};
+use mesto_booking::{Instant, Order, Pair, Store, StoreMut, query};
 use mesto_raft::{App, Stamp};
 use mesto_service::data_keys::DataKeys;
 use mesto_storage::{StorageError, Transaction, View};
@@ -54,34 +53,13 @@ impl App for BookingApp {
     }
 
     fn is_used_after(&self, state: &View<'_>, index: u64) -> bool {
-        let search = || has_client_event(&Reading(state), index + 1);
+        let search = || query::is_used_after(&Reading(state), index);
         // A state that cannot be read ends its node, and must not fence another cluster first.
         catch_unwind(AssertUnwindSafe(search)).unwrap_or(false)
     }
 
     fn reset_time(&self, transaction: &mut Transaction, now_ms: u64) {
         mesto_booking::reset_time(&mut Writing(transaction), Instant::from_ms(now_ms));
-    }
-}
-
-/// Whether the audit log has an event from `index` on that a person has caused.
-fn has_client_event(store: &dyn Store, index: u64) -> bool {
-    const PAGE_RECORDS: usize = 256;
-    // The system books for displays and for the public.
-    let is_by_client = |Record { event, .. }: &Record| {
-        event.actor != Actor::System || matches!(event.kind, EventKind::Booked { .. })
-    };
-
-    let mut from = (index, 0);
-    loop {
-        let page = query::ledger(store, from, PAGE_RECORDS);
-        if page.iter().any(is_by_client) {
-            return true;
-        }
-        match page.last() {
-            Some(Record { event, .. }) => from = (event.index, event.ordinal + 1),
-            None => return false,
-        }
     }
 }
 

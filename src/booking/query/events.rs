@@ -1,6 +1,8 @@
 //! Ledger queries: the event stream of a space, and the events behind emails and webhook messages.
 
 use crate::{
+    Actor,
+    accounts::identity::Identity,
     ids::{EmailId, MessageId, SpaceId, WaitId, index_of},
     keys,
     ledger::{Event, EventKind, Head, Record},
@@ -81,6 +83,41 @@ pub fn events_of_entry(store: &dyn Store, index: u64) -> impl Iterator<Item = Ev
     });
     let events = pages.flatten().map(|record| record.event);
     events.take_while(move |event| event.index == index)
+}
+
+/// Whether a person has changed something after this log index. What timers and background work do by themselves does not count.
+#[must_use]
+pub fn is_used_after(store: &dyn Store, index: u64) -> bool {
+    const PAGE_RECORDS: usize = 256;
+
+    let mut from = (index + 1, 0);
+    loop {
+        let page = ledger(store, from, PAGE_RECORDS);
+        if page.iter().any(|record| is_by_person(store, &record.event)) {
+            return true;
+        }
+        match page.last() {
+            Some(Record { event, .. }) => from = (event.index, event.ordinal + 1),
+            None => return false,
+        }
+    }
+}
+
+fn is_by_person(store: &dyn Store, event: &Event) -> bool {
+    match (&event.kind, event.actor) {
+        // The system books for displays and for the public, but also for the waitlist.
+        (EventKind::Booked { booking: made, .. }, Actor::System) => {
+            !events_of_entry(store, event.index).any(|other| match other.kind {
+                EventKind::Promoted { booking, .. } | EventKind::HeldFor { booking, .. } => {
+                    booking == *made
+                }
+                _ => false,
+            })
+        }
+        // A closing ends in the background, in the name of the administrator who began it.
+        (EventKind::Identity(Identity::MonthClosed { .. }), _) => false,
+        (_, actor) => actor != Actor::System,
+    }
 }
 
 /// The event that caused an email.

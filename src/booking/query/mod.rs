@@ -38,7 +38,7 @@ pub use bookings::{
 pub use details::{BookingDetails, Reader, booking_details};
 pub use events::{
     Changes, changes_of, event_of_email, event_of_message, event_of_wait, events_of_entry, head,
-    ledger, ledger_before,
+    is_used_after, ledger, ledger_before,
 };
 pub use feeds::{
     blocks_of_desk, bookings_within, changed_at, feed, feed_by_token, may_follow_room,

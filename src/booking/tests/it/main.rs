@@ -28,5 +28,6 @@ mod reset_time;
 mod retention;
 mod rotation;
 mod scenario;
+mod use_after_restore;
 mod waitlist_order;
 mod world;
