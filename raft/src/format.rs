@@ -23,3 +23,6 @@ pub(crate) const PROBE_FORMAT: u32 = 10;
 
 /// The format from which the cluster records the replacements by `auto_join`, and limits them to a minority in a day.
 pub(crate) const REPLACEMENT_LIMIT_FORMAT: u32 = 10;
+
+/// The format from which the state keeps the id of one disk for good, by which restored clusters recognise each other.
+pub(crate) const FIRST_DISK_FORMAT: u32 = 10;

@@ -32,12 +32,13 @@ use crate::admissions::{Admissions, Change};
 use crate::app::{App, Stamp};
 use crate::blocking::Blocking;
 use crate::codec;
+use crate::format::FIRST_DISK_FORMAT;
 use crate::health::divergence::{CHECKPOINT_ENTRIES, Digests};
 use crate::identity::OwnCluster;
 use crate::log_store::completed;
 use crate::types::{
-    Command, Entry, FIRST_FORMAT, LogId, Members, NodeId, Reply, SnapshotMeta, StoredLogId,
-    StoredMembership, Types,
+    Command, Entry, FIRST_FORMAT, LogId, Members, NodeId, Reply, SnapshotMeta, StorageId,
+    StoredLogId, StoredMembership, Types,
 };
 
 /// A group ends with the command that brings it to this many bytes. A long command is much work: a few hundred of them
@@ -58,6 +59,10 @@ pub(crate) struct AppliedRecord {
     /// Encoded behind the format, unless it is empty.
     #[serde(skip)]
     pub(crate) admissions: Admissions,
+    /// The disk of the first member when [`FIRST_DISK_FORMAT`] began. Every restore keeps it, so all relatives know it, whatever
+    /// members they have by now. Encoded last.
+    #[serde(skip)]
+    pub(crate) first_disk: Option<StorageId>,
 }
 
 impl AppliedRecord {
@@ -77,7 +82,11 @@ impl AppliedRecord {
                 codec::decode_first(tail(left)).map_err(io::Error::other)?;
         }
         if left > 0 {
-            record.admissions.replacements = codec::decode(tail(left)).map_err(io::Error::other)?;
+            (record.admissions.replacements, left) =
+                codec::decode_first(tail(left)).map_err(io::Error::other)?;
+        }
+        if left > 0 {
+            record.first_disk = Some(codec::decode(tail(left)).map_err(io::Error::other)?);
         }
         Ok(record)
     }
@@ -85,17 +94,29 @@ impl AppliedRecord {
     fn encode(&self) -> Vec<u8> {
         let mut bytes = codec::encode(self);
         bytes.extend(self.raised_to.iter().flat_map(codec::encode));
-        if self.admissions != Admissions::default() {
+
+        // A part may be left out only if all that follow it are.
+        let has_first_disk = self.first_disk.is_some();
+        if has_first_disk || self.admissions != Admissions::default() {
             bytes.extend(codec::encode(&self.admissions));
         }
-        if !self.admissions.replacements.is_empty() {
+        if has_first_disk || !self.admissions.replacements.is_empty() {
             bytes.extend(codec::encode(&self.admissions.replacements));
         }
+        bytes.extend(self.first_disk.iter().flat_map(codec::encode));
         bytes
     }
 
     pub(crate) fn format(&self) -> u32 {
         self.raised_to.unwrap_or(FIRST_FORMAT)
+    }
+
+    fn raise_format(&mut self, format: u32) {
+        self.raised_to = Some(format);
+        if format >= FIRST_DISK_FORMAT && self.first_disk.is_none() {
+            let first_member = self.members.nodes.values().next();
+            self.first_disk = first_member.map(|member| member.storage);
+        }
     }
 
     pub(crate) fn is_removed(&self, node: NodeId) -> bool {
@@ -205,7 +226,7 @@ struct Group {
 impl Group {
     fn decide(&mut self, app: &dyn App, state: &State, index: u64, command: &Command) -> Reply {
         if command.format() > self.record.format() {
-            self.record.raised_to = Some(command.format());
+            self.record.raise_format(command.format());
         }
         if command.is_raise() {
             return Reply::default();
@@ -299,6 +320,7 @@ impl StateMachine {
         self.app.finish_restore(transaction);
         group.record = AppliedRecord {
             raised_to: group.record.raised_to,
+            first_disk: group.record.first_disk,
             ..AppliedRecord::default()
         };
         group.record.change_members(members, log_id);
@@ -458,5 +480,42 @@ impl RaftStateMachine<Types> for StateMachine {
 
     async fn get_current_snapshot(&mut self) -> Result<Option<Snapshot>, io::Error> {
         Ok(self.snapshots.current())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Member;
+
+    fn with_member(record: &mut AppliedRecord, id: NodeId, disk: u128) {
+        let member = Member {
+            storage: StorageId(disk),
+            ..Member::default()
+        };
+        let members = Members {
+            voters: vec![BTreeSet::from([id])],
+            nodes: [(id, member)].into(),
+        };
+        record.change_members(members, StoredLogId { term: 1, index: id });
+    }
+
+    #[test]
+    fn the_first_disk_is_stored_from_its_format_on_and_outlasts_its_member() {
+        let mut record = AppliedRecord::default();
+        with_member(&mut record, 1, 77);
+        record.raise_format(FIRST_DISK_FORMAT - 1);
+        assert_eq!(record.first_disk, None);
+
+        record.raise_format(FIRST_DISK_FORMAT);
+        with_member(&mut record, 2, 88);
+        record.raise_format(FIRST_DISK_FORMAT + 1);
+        let applied = Applied {
+            index: 2,
+            now_ms: 0,
+            record: record.encode(),
+        };
+        assert!(applied.record.ends_with(&[1, 0, 1, 77]));
+        assert_eq!(AppliedRecord::decode(&applied).ok(), Some(record));
     }
 }
