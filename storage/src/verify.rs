@@ -63,7 +63,8 @@ impl VerifyReport {
 impl fmt::Display for VerifyReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(id) = self.storage_id {
-            writeln!(f, "storage   {id:032x}")?;
+            // People share this report, and the whole id proves descent from the cluster.
+            writeln!(f, "storage   {:08x}", id >> 96)?;
         }
         if let Some(seals) = self.seals {
             writeln!(
