@@ -9,7 +9,7 @@ use mesto_storage::Log;
 use serde::{Deserialize, Serialize};
 
 use crate::log_store::{MetaError, get_meta, put_meta};
-use crate::types::{ClusterId, Member, NodeId, StorageId};
+use crate::types::{ClusterId, Member, NodeId};
 
 const HISTORY_META: &str = "history";
 /// How many earlier clusters are remembered.
@@ -82,16 +82,6 @@ impl History {
         self.predecessors
             .iter()
             .map(|predecessor| predecessor.cluster)
-            .collect()
-    }
-
-    /// The disks that earlier clusters had at a peer address.
-    pub(crate) fn disks_at(&self, peer: &str) -> BTreeSet<StorageId> {
-        self.predecessors
-            .iter()
-            .flat_map(|predecessor| predecessor.members.values())
-            .filter(|member| member.peer == peer)
-            .map(|member| member.storage)
             .collect()
     }
 

@@ -23,7 +23,6 @@ use tokio::time::Instant;
 
 use self::addresses::{Addresses, Claim, Target};
 use self::asking::Heard;
-use self::callers::Proof;
 use self::rivals::Rival;
 pub(super) use self::superseded::load_superseded;
 use self::turn::{GIVE_WAY_TIMEOUT, Turn};
@@ -45,8 +44,6 @@ const LISTEN_TIME: Duration = Duration::from_millis(1_500);
 const PAUSE_TIME: Duration = Duration::from_secs(4);
 /// How long a rival still counts after it has gone, since it may only be restarting.
 const RESTART_TIME: Duration = Duration::from_secs(5);
-/// How long a serving node waits for a rival's proof before it insists: longer than that rival's round.
-const PROOF_TIME: Duration = Duration::from_secs(2);
 /// How often a copy at other addresses asks its ancestor, and how long the answer that it serves counts.
 const ANCESTOR_INTERVAL: Duration = Duration::from_secs(2);
 const ANCESTOR_TIME: Duration = Duration::from_secs(10);
@@ -63,14 +60,14 @@ pub(super) struct OtherClusters {
     /// The list that an earlier life of this machine has left.
     remembered: Option<MemberList>,
     turn: Turn,
-    /// From when this node asks a rival to give way whatever its rank.
-    insists_from: Option<Instant>,
+    /// Whether this node asks its rivals to give way whatever their rank.
+    insists: bool,
     /// Since when other nodes can reach this one.
     listening_since: Option<Instant>,
     /// The announcements at this cluster's addresses, by peer address.
     answers: BTreeMap<String, Sighting>,
-    /// The announcements of callers, by their cluster, node and proof.
-    callers: BTreeMap<(ClusterId, NodeId, Proof), Sighting>,
+    /// The announcements of callers, by their cluster, their node and whether they are proven.
+    callers: BTreeMap<(ClusterId, NodeId, bool), Sighting>,
     /// The rival that matters most. It stays until this node serves again.
     rival: Option<Announcement>,
     /// When the last round began.
@@ -115,7 +112,7 @@ impl OtherClusters {
             unused_to: Some(0),
             remembered: None,
             turn: Turn::Asking { since: now },
-            insists_from: None,
+            insists: false,
             listening_since: None,
             answers: BTreeMap::new(),
             callers: BTreeMap::new(),
@@ -147,7 +144,7 @@ impl OtherClusters {
 
     fn note_answer(&mut self, target: &Target, heard: Heard, own: Option<&Announcement>) {
         let known = self.answers.remove(&target.peer);
-        let Heard::Cluster(theirs, proof) = heard else {
+        let Heard::Cluster { theirs, is_proven } = heard else {
             // A node that is paused or cut off may still book.
             if let Some(known) = known
                 && !self.turn.is_taken()
@@ -180,7 +177,7 @@ impl OtherClusters {
         let rival = Rival {
             announcement: theirs,
             addresses: 1,
-            proof,
+            is_proven,
         };
         self.answers
             .insert(target.peer.clone(), Sighting::new(target.node, rival));
@@ -224,7 +221,7 @@ impl OtherClusters {
         if has_listened || !next.is_taken() {
             self.turn = next;
         }
-        self.insists_from = self.next_insistence(own, &rivals);
+        self.insists = !self.turn.gives_way() && rivals.iter().any(|rival| rival.contests(own));
 
         let candidates = if winners.is_empty() {
             &rivals
@@ -241,27 +238,7 @@ impl OtherClusters {
 
         winners
             .iter()
-            .find_map(|winner| superseded::superseding(own, winner))
-    }
-
-    /// A node insists against a rival that may take itself for the winner, until that one has yielded.
-    fn next_insistence(&self, own: &Announcement, rivals: &[Rival]) -> Option<Instant> {
-        let is_contested = rivals.iter().any(|rival| {
-            let theirs = &rival.announcement;
-            theirs.standing != Standing::Yielded && (rival.outranks(own) || own.replaces(theirs))
-        });
-        if !is_contested || self.turn.gives_way() {
-            return None;
-        }
-
-        let awaits_proof =
-            own.standing == Standing::Serving && rivals.iter().any(|rival| rival.outranks(own));
-        let delay = if awaits_proof {
-            PROOF_TIME
-        } else {
-            Duration::ZERO
-        };
-        Some(self.insists_from.unwrap_or_else(|| Instant::now() + delay))
+            .find_map(|winner| superseded::superseding(own, self.turn, winner))
     }
 
     /// Whether the last answers are too old to serve by.
@@ -447,9 +424,7 @@ impl Inner {
             has_most_addresses: addresses.are_most(&running)
                 || (unheard > 0 && addresses.are_most(&Vec::from_iter(members.values()))),
             gives_way: others.turn.gives_way(),
-            insists: others
-                .insists_from
-                .is_some_and(|from| from <= Instant::now()),
+            insists: others.insists,
             has_data,
             is_drill: ancestor.is_some_and(|it| it.is_copy),
             is_successor,

@@ -14,7 +14,7 @@ use tokio::time::timeout;
 
 use crate::peer::tls;
 use crate::peer::transport::{Frames, NoAnnouncement};
-use crate::peer::wire::{ClusterKey, Keyring};
+use crate::peer::wire::ClusterKey;
 use crate::types::{ClusterId, NodeId, StorageId};
 
 /// The longest question or answer that is read.
@@ -22,6 +22,7 @@ pub(crate) const MAX_BYTES: usize = 2 << 10;
 /// How long a node may take to answer.
 pub(crate) const ANSWER_TIMEOUT: Duration = Duration::from_secs(1);
 const MAC_CONTEXT: &str = "mesto 2026 announcements";
+const FINGERPRINT_CONTEXT: &str = "mesto 2026 disk fingerprints";
 
 /// A cluster's claim to its addresses, the weakest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -84,20 +85,36 @@ impl Announcement {
         (self.has_data, self.has_data && !self.is_drill)
     }
 
-    /// Whether one of the two was restored from the other or in its place, or both from a third.
-    pub(crate) fn is_related_to(&self, other: &Self) -> bool {
-        let is_known = |id: &ClusterId| *id == self.cluster || self.predecessors.contains(id);
-        is_known(&other.cluster) || other.predecessors.iter().any(is_known)
+    /// Whether it holds real data that no backup and no other cluster may have.
+    pub(crate) fn has_writes_to_lose(&self) -> bool {
+        let is_unused_restore = !self.predecessors.is_empty() && !self.is_successor;
+        self.has_data && !self.is_drill && !is_unused_restore
     }
 
-    /// The strength of its claim to the place of `other`: that of a decision, that of a successor, or 0.
-    pub(crate) fn precedence_over(&self, other: ClusterId) -> u64 {
+    /// Whether it is this cluster, or has come from it.
+    pub(crate) fn is_or_follows(&self, cluster: ClusterId) -> bool {
+        cluster == self.cluster || self.predecessors.contains(&cluster)
+    }
+
+    /// Whether one of the two was restored from the other or in its place, or both from a third.
+    pub(crate) fn is_related_to(&self, other: &Self) -> bool {
+        self.is_or_follows(other.cluster)
+            || other.predecessors.iter().any(|id| self.is_or_follows(*id))
+    }
+
+    /// Whether it is a restore in use, and `other` is a cluster that it has replaced or a sibling that is not in use.
+    fn succeeds(&self, other: &Self) -> bool {
+        let is_idle_sibling = !other.has_writes_to_lose() && !other.is_or_follows(self.cluster);
+        self.is_successor && (self.predecessors.contains(&other.cluster) || is_idle_sibling)
+    }
+
+    /// The strength of its claim to the place of a relative: that of a decision, that of a successor, or 0.
+    pub(crate) fn precedence_over(&self, other: &Self) -> u64 {
         let decisions = self
             .overruled
             .iter()
-            .filter(|decision| decision.cluster == other);
-        let by_descent = (self.is_successor && self.predecessors.contains(&other))
-            .then_some(SUCCESSOR_PRECEDENCE);
+            .filter(|decision| decision.cluster == other.cluster);
+        let by_descent = self.succeeds(other).then_some(SUCCESSOR_PRECEDENCE);
         decisions
             .map(Overruled::precedence)
             .chain(by_descent)
@@ -107,8 +124,7 @@ impl Announcement {
 
     /// Whether it comes before a relative by descent, or by the operator's latest decision.
     pub(crate) fn replaces(&self, other: &Self) -> bool {
-        self.is_related_to(other)
-            && self.precedence_over(other.cluster) > other.precedence_over(self.cluster)
+        self.is_related_to(other) && self.precedence_over(other) > other.precedence_over(self)
     }
 }
 
@@ -137,10 +153,11 @@ impl Overruled {
     }
 }
 
-/// A relative that this cluster has given way to, and that has written since this one was last used.
+/// A relative that this cluster has given way to for good.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Superseded {
     pub(crate) by: ClusterId,
+    /// Its precedence; in a record of version 0.4, the time of its last write.
     pub(crate) written_at_ms: u64,
 }
 
@@ -151,7 +168,8 @@ pub(crate) struct Caller {
     pub(crate) announcement: Announcement,
     /// The address that was called.
     pub(crate) to: String,
-    /// The disk of the caller's member at that address, if it has a member there.
+    /// The [fingerprint] of the disk of the caller's member at that address, if it has a member there. Versions 0.3 and 0.4 send the
+    /// id itself.
     pub(crate) member_disk: Option<StorageId>,
     /// Whether the caller's cluster expects a member at that address.
     pub(crate) is_reserved: bool,
@@ -164,12 +182,22 @@ impl Caller {
         [mac(key, &json).as_bytes(), &json[..]].concat().into()
     }
 
-    /// The caller of a question, and whether it has this cluster's secret.
-    pub(crate) fn open(question: &[u8], keys: &Keyring) -> Option<(Self, bool)> {
-        let (given, json) = question.split_first_chunk()?;
-        let has_secret = mac(&keys.own(), json) == blake3::Hash::from_bytes(*given);
-        Some((serde_json::from_slice(json).ok()?, has_secret))
+    /// The caller of a question, whoever has sealed it.
+    pub(crate) fn read(question: &[u8]) -> Option<Self> {
+        serde_json::from_slice(question.get(blake3::OUT_LEN..)?).ok()
     }
+
+    pub(crate) fn is_sealed_with(question: &[u8], key: &ClusterKey) -> bool {
+        let parts = question.split_first_chunk();
+        parts.is_some_and(|(given, json)| mac(key, json) == blake3::Hash::from_bytes(*given))
+    }
+}
+
+/// Lets a node recognise its own disk, without telling the id to a stranger at its address.
+pub(crate) fn fingerprint(disk: StorageId) -> StorageId {
+    let hash = blake3::derive_key(FINGERPRINT_CONTEXT, &disk.0.to_le_bytes());
+    let half = hash.first_chunk().expect("a hash has 32 bytes");
+    StorageId(u128::from_le_bytes(*half))
 }
 
 fn mac(key: &ClusterKey, bytes: &[u8]) -> blake3::Hash {

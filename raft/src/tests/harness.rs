@@ -129,7 +129,7 @@ const LARGE_FRAME_BYTES: usize = 64 << 10;
 /// A network in memory. Frames take two milliseconds each way; a link that is cut swallows them.
 #[derive(Default)]
 pub(crate) struct TestNetwork {
-    receivers: Mutex<BTreeMap<String, Arc<dyn Receive>>>,
+    pub(crate) receivers: Mutex<BTreeMap<String, Arc<dyn Receive>>>,
     cut: Mutex<BTreeSet<(NodeId, String)>>,
     /// Links on which connections are refused.
     pub(crate) refused: Mutex<BTreeSet<(NodeId, String)>>,

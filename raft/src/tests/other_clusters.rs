@@ -1,6 +1,7 @@
 //! Several clusters at the same addresses: restored ones, their ancestors, and new ones on wiped machines.
 
 mod descent;
+mod proof;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -9,7 +10,7 @@ use std::time::Duration;
 use mesto_storage::MemoryDisk;
 use tokio::time::sleep;
 
-use super::harness::{Cluster, REGISTER, place};
+use super::harness::{Cluster, REGISTER, Register, place};
 use super::read_only::assert_refused;
 use super::restore::{Disks, backup, reader, targets};
 use crate::runtime::{random_u64, random_u128, seed_this_thread};
@@ -35,6 +36,10 @@ struct Site {
 
 impl Site {
     async fn new(seed: u64, lists_all: bool) -> Self {
+        Self::of_build(REGISTER, seed, lists_all).await
+    }
+
+    async fn of_build(app: Register, seed: u64, lists_all: bool) -> Self {
         seed_this_thread(seed);
         let mut site = Self {
             cluster: Cluster::empty(Tuning::default()),
@@ -44,6 +49,7 @@ impl Site {
             lists_all,
             now_ms: RESTORED_AT_MS,
         };
+        site.cluster.app = app;
         site.start(&[1, 2, 3]).await;
         let members = (1..=3).map(|id| (id, place(id))).collect();
         let bootstrapped = site.cluster.nodes[&1].initialize(members).await;
@@ -96,7 +102,7 @@ impl Site {
             member_lists: self.lists.get(&id).cloned().into_iter().collect(),
         };
         let source = RestoreSource::Backup(reader(&self.backup));
-        let app = Arc::new(REGISTER);
+        let app = Arc::new(self.cluster.app);
         let restored = restore(
             source,
             targets(&disks),

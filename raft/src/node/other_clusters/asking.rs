@@ -7,9 +7,8 @@ use futures_util::future::join_all;
 use tokio::time::{Instant, timeout_at};
 
 use super::addresses::{Claim, Target};
-use super::callers::{Proof, disk_key};
 use crate::node::{Inner, SMALL_TIMEOUT};
-use crate::peer::announcement::{self, Announcement, Caller, Standing};
+use crate::peer::announcement::{self, Announcement, Caller, Standing, fingerprint};
 use crate::peer::dns;
 use crate::peer::transport::NoAnnouncement;
 use crate::restore::INDEX_LEAP;
@@ -23,7 +22,10 @@ const ADDRESS_TIMEOUT: Duration = Duration::from_millis(1_500);
 const _: () = assert!(2 * ADDRESS_TIMEOUT.as_millis() < super::PAUSE_TIME.as_millis());
 
 pub(super) enum Heard {
-    Cluster(Announcement, Proof),
+    Cluster {
+        theirs: Announcement,
+        is_proven: bool,
+    },
     /// No node runs there, or one without a cluster.
     Nothing,
     Silence,
@@ -56,7 +58,7 @@ impl Inner {
                 node: self.id(),
                 announcement: own.clone(),
                 to: target.peer.clone(),
-                member_disk: target.member_disk,
+                member_disk: target.member_disk.map(fingerprint),
                 is_reserved: target.claim >= Claim::Reserved,
             }),
             _ => None,
@@ -69,7 +71,7 @@ impl Inner {
         };
         let heard = timeout_at(deadline, self.hear(target, question)).await;
         let heard = heard.unwrap_or(Heard::Silence);
-        let Heard::Cluster(theirs, _) = &heard else {
+        let Heard::Cluster { theirs, .. } = &heard else {
             return heard;
         };
 
@@ -77,7 +79,7 @@ impl Inner {
             && caller.announcement.cluster != theirs.cluster
             && caller.announcement.is_related_to(theirs)
         {
-            let _ = timeout_at(deadline, self.call_relative(caller)).await;
+            let _ = timeout_at(deadline, self.call_relative(caller, theirs)).await;
         }
 
         let callers = &self.others.lock().callers;
@@ -92,9 +94,10 @@ impl Inner {
 
     async fn hear(&self, target: &Target, question: Bytes) -> Heard {
         let heard = match self.peers.transport.ask(&target.peer, question).await {
-            Ok(answer) => {
-                announcement::decode(&answer).map(|theirs| Heard::Cluster(theirs, Proof::None))
-            }
+            Ok(answer) => announcement::decode(&answer).map(|theirs| Heard::Cluster {
+                theirs,
+                is_proven: false,
+            }),
             Err(NoAnnouncement::Gone) => None,
             Err(NoAnnouncement::Silent) => Some(Heard::Silence),
             Err(NoAnnouncement::Unsupported) => self.ask_older_build(target).await,
@@ -103,16 +106,11 @@ impl Inner {
     }
 
     /// Claims a relative's address, once with each key that the node there may share with this one.
-    async fn call_relative(&self, mut caller: Caller) {
+    async fn call_relative(&self, mut caller: Caller, theirs: &Announcement) {
         caller.is_reserved = true;
-        let mut disks = self.others.lock().history.disks_at(&caller.to);
-        disks.extend(caller.member_disk);
-
-        let keys = disks
-            .into_iter()
-            .map(disk_key)
-            .chain([self.peers.keys.own()]);
-        join_all(keys.map(|key| self.peers.transport.ask(&caller.to, caller.seal(&key)))).await;
+        let keys = self.keys_shared_with(theirs);
+        let call = |key| self.peers.transport.ask(&caller.to, caller.seal(key));
+        join_all(keys.iter().map(call)).await;
     }
 
     /// Versions 0.1 and 0.2 tell their cluster to a node with their secret, and tell anybody whether they are ready.
@@ -129,9 +127,10 @@ impl Inner {
             return None;
         }
 
-        let proof = cluster.map_or(Proof::None, |_| Proof::Secret);
+        let is_proven = cluster.is_some();
         let Some(index) = self.peers.transport.ready_index(&target.http).await else {
-            return Some(Heard::Cluster(without_claim(cluster?), proof));
+            let theirs = without_claim(cluster?);
+            return Some(Heard::Cluster { theirs, is_proven });
         };
 
         // A restore moves the index far ahead, so the index tells a relative from a member with a wrong secret.
@@ -148,6 +147,6 @@ impl Inner {
             has_data: true,
             ..without_claim(cluster.or(is_other.then_some(UNKNOWN_CLUSTER))?)
         };
-        Some(Heard::Cluster(theirs, proof))
+        Some(Heard::Cluster { theirs, is_proven })
     }
 }

@@ -1,30 +1,20 @@
-//! Other clusters that call this node, and what their calls prove.
+//! Other clusters that call this node, and the proof that a caller is a relative.
 //!
-//! A new machine does not know the cluster that has a member at its address. But that cluster calls it, and says so. The call is
-//! sealed with the cluster's secret. A restore on a new machine has another secret, so relatives also seal calls with the id of a
-//! disk that has been at the called address, which they know from the backup.
+//! A cluster calls each of its addresses at which no member answers, and says what it is. The call is sealed with the cluster's
+//! secret. A restore on a new machine has another secret, so relatives also seal calls with the ids of the disks that both know.
+//! Those are random, and leave a cluster only in its backups.
+
+use std::collections::BTreeSet;
 
 use super::Sighting;
 use super::rivals::Rival;
+use crate::history::Predecessor;
 use crate::node::Inner;
-use crate::peer::announcement::Caller;
-use crate::peer::wire::{ClusterKey, Keyring};
+use crate::peer::announcement::{Announcement, Caller, fingerprint};
+use crate::peer::wire::ClusterKey;
 use crate::types::StorageId;
 
 const MAX_CALLERS: usize = 32;
-
-/// The evidence that a caller is a relative, the weakest first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Proof {
-    None,
-    /// The id of a disk at this node's address. Whoever had that address while the member was away has been told it too.
-    Disk,
-    Secret,
-}
-
-pub(super) fn disk_key(disk: StorageId) -> ClusterKey {
-    ClusterKey::from_secret(&disk.0.to_le_bytes())
-}
 
 impl Inner {
     /// Whether this node has nothing to lose by believing any caller.
@@ -32,58 +22,74 @@ impl Inner {
         self.peers.identity.cluster().is_none() || (self.is_alone() && !self.has_data())
     }
 
+    /// The keys of which the other cluster has some, if it is the relative that it claims to be.
+    pub(super) fn keys_shared_with(&self, theirs: &Announcement) -> Vec<ClusterKey> {
+        let mut clusters = self.others.lock().history.predecessors.clone();
+        clusters.extend(self.peers.identity.cluster().map(|cluster| Predecessor {
+            cluster,
+            members: self.members(),
+        }));
+        clusters.retain(|known| theirs.is_or_follows(known.cluster));
+
+        let members = clusters.iter().flat_map(|common| common.members.values());
+        let mut disks: BTreeSet<StorageId> = members.map(|member| member.storage).collect();
+        // Every member may have been replaced since the backup.
+        disks.extend(self.progress.record.lock().first_disk);
+
+        disks
+            .into_iter()
+            .map(|disk| ClusterKey::from_secret(&disk.0.to_le_bytes()))
+            .chain([self.peers.keys.own()])
+            .collect()
+    }
+
     /// Records the caller of a question, if it counts.
     pub(super) fn note_caller(&self, question: &[u8]) {
-        let Some((caller, proof)) = self.open_call(question) else {
+        let Some(caller) = Caller::read(question) else {
             return;
         };
         let us = &self.peers.identity;
         let cluster = caller.announcement.cluster;
-        if us.cluster() == Some(cluster) || caller.member_disk == Some(us.storage) {
+        let is_its_member = [us.storage, fingerprint(us.storage)]
+            .iter()
+            .any(|disk| caller.member_disk == Some(*disk));
+        if us.cluster() == Some(cluster) || is_its_member {
             return;
         }
 
-        // A restore at an address that its backup does not know learns only from the call that it is in a member's place.
-        let is_ancestor = self.is_alone() && self.others.lock().serving_ancestor() == Some(cluster);
         // An address that the caller has only inherited may since have gone to an unrelated cluster.
-        let is_claimed = caller.member_disk.is_some() || caller.is_reserved;
-        if !is_claimed || (proof == Proof::None && !is_ancestor && !self.trusts_callers()) {
+        if caller.member_disk.is_none() && !caller.is_reserved {
+            return;
+        }
+
+        // A restore at an address that its backup does not know learns only from the call that it is in a member's place. Any other
+        // call for an unknown address may have been replayed by the node there.
+        let is_ancestor = self.others.lock().serving_ancestor() == Some(cluster);
+        let is_for_us = is_ancestor || self.own_peer_address().as_ref() == Some(&caller.to);
+        let keys = self.keys_shared_with(&caller.announcement);
+        let is_proven = is_for_us && keys.iter().any(|key| Caller::is_sealed_with(question, key));
+
+        let is_heard = is_proven || (is_ancestor && self.is_alone()) || self.trusts_callers();
+        if !is_heard {
             return;
         }
 
         let callers = &mut self.others.lock().callers;
-        let key = (cluster, caller.node, proof);
+        let key = (cluster, caller.node, is_proven);
         if callers.len() < MAX_CALLERS || callers.contains_key(&key) {
             let rival = Rival {
                 announcement: caller.announcement,
                 addresses: 0,
-                proof,
+                is_proven,
             };
             callers.insert(key, Sighting::new(caller.node, rival));
         }
     }
 
-    fn open_call(&self, question: &[u8]) -> Option<(Caller, Proof)> {
-        let (caller, has_secret) = Caller::open(question, &self.peers.keys)?;
-
-        // A question that was meant for another address may have been replayed by the node there.
-        let own_address = match self.monitor.configured.get(&self.id()) {
+    fn own_peer_address(&self) -> Option<String> {
+        match self.monitor.configured.get(&self.id()) {
             Some(address) => Some(address.peer.clone()),
             None => self.member(self.id()).map(|member| member.peer),
-        };
-        if own_address.as_ref() != Some(&caller.to) {
-            return Some((caller, Proof::None));
         }
-        if has_secret {
-            return Some((caller, Proof::Secret));
-        }
-
-        let mut disks = self.others.lock().history.disks_at(&caller.to);
-        disks.insert(self.peers.identity.storage);
-        let knows_disk = disks.into_iter().any(|disk| {
-            let keys = Keyring::new(&disk_key(disk));
-            matches!(Caller::open(question, &keys), Some((_, true)))
-        });
-        Some((caller, if knows_disk { Proof::Disk } else { Proof::None }))
     }
 }

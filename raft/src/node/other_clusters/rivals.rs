@@ -3,14 +3,15 @@
 //! A cluster with data competes only with its relatives. The first rule that tells two competitors apart decides:
 //!
 //! 1. One with data comes before an empty one, and a real one before a drill.
-//! 2. A restored cluster that clients have used comes before those that it has replaced, unless the operator has decided otherwise.
+//! 2. A restored cluster that clients have used comes before those that it has replaced and before its unused siblings, unless the
+//!    operator has decided otherwise.
 //! 3. One that serves comes before one that does not. If neither serves, the one that was used last comes first, and if both do,
 //!    the larger one.
 //!
-//! Anybody can announce anything, so a cluster that serves gives way only to a rival that it believes. Otherwise it *insists*, and
-//! the rival stops instead. Versions 0.3 and 0.4 lack the second rule, so a successor insists too, which they understand.
+//! Anybody can announce anything, so a cluster that serves and has writes to lose gives way only to a rival that it believes.
+//! Otherwise it *insists*, and the rival stops instead. A cluster that sees a relative also proves itself to it, so one of the two
+//! always stops. Versions 0.3 and 0.4 lack the second rule, so a successor insists too, which they understand.
 
-use super::callers::Proof;
 use crate::peer::announcement::{Announcement, Standing};
 
 /// Another cluster at this one's addresses, with the strongest claim that any of its nodes has made.
@@ -19,24 +20,26 @@ pub(super) struct Rival {
     pub(super) announcement: Announcement,
     /// At how many of this cluster's addresses it answers.
     pub(super) addresses: usize,
-    pub(super) proof: Proof,
+    /// Whether it has shown that it has the secret, or the id of a disk.
+    pub(super) is_proven: bool,
 }
 
 impl Rival {
     /// Adds what another of its nodes has announced.
-    pub(super) fn merge(&mut self, other: Self) {
-        let gives_way = self.announcement.gives_way && other.announcement.gives_way;
-        let insists = self.announcement.insists || other.announcement.insists;
-        let is_successor = self.announcement.is_successor || other.announcement.is_successor;
-        if rank(&other.announcement) > rank(&self.announcement) {
-            self.announcement = other.announcement;
+    pub(super) fn merge(&mut self, mut other: Self) {
+        let strength = |rival: &Self| (rival.is_proven, rank(&rival.announcement));
+        if strength(&other) > strength(self) {
+            std::mem::swap(self, &mut other);
         }
 
-        self.announcement.gives_way = gives_way;
-        self.announcement.insists = insists;
-        self.announcement.is_successor = is_successor;
         self.addresses += other.addresses;
-        self.proof = self.proof.max(other.proof);
+        self.announcement.gives_way &= other.announcement.gives_way;
+
+        // A stranger can answer in the name of a proven cluster.
+        if other.is_proven == self.is_proven {
+            self.announcement.insists |= other.announcement.insists;
+            self.announcement.is_successor |= other.announcement.is_successor;
+        }
     }
 
     /// Whether it has taken the place of `own` by descent, and has not given that place up.
@@ -60,19 +63,23 @@ impl Rival {
         !own.replaces(theirs) && rank(theirs) > rank(own)
     }
 
-    /// Whether its claim is more than a stranger at one address could make, or `own` has nothing to lose by it.
+    /// Whether its claim is more than a stranger at one address could make.
     pub(super) fn is_believed(&self, own: &Announcement) -> bool {
-        let is_proven = match self.proof {
-            Proof::Secret => true,
-            Proof::Disk => self.addresses > 0,
-            Proof::None => self.addresses > 1 && !own.has_most_addresses,
-        };
-        is_proven || own.is_drill || (own.nodes == 1 && !own.has_data)
+        // Versions 0.3 and 0.4 have no proof but the secret.
+        let is_outnumbered = self.addresses > 1 && !own.has_most_addresses;
+        self.is_proven || is_outnumbered
+    }
+
+    /// Whether it may take itself for the winner, so that a node that does not give way must insist.
+    pub(super) fn contests(&self, own: &Announcement) -> bool {
+        let theirs = &self.announcement;
+        theirs.standing != Standing::Yielded && (self.outranks(own) || own.replaces(theirs))
     }
 
     /// Whether this node must give way to it.
     pub(super) fn fences(&self, own: &Announcement) -> bool {
-        self.outranks(own) && (own.standing < Standing::Serving || self.is_believed(own))
+        let needs_proof = own.standing == Standing::Serving && own.has_writes_to_lose();
+        self.outranks(own) && (!needs_proof || self.is_believed(own))
     }
 }
 
@@ -120,22 +127,20 @@ mod tests {
         let rival = Rival {
             announcement,
             addresses: 1,
-            proof: Proof::Secret,
+            is_proven: true,
         };
         assert!(!rival.fences(&own));
     }
 
     #[test]
     fn a_claim_of_descent_stops_a_serving_cluster_only_with_proof() {
-        for (own, addresses, proof, stops) in [
-            (serving(1, 1, true), 1, Proof::None, false),
-            (serving(1, 1, false), 1, Proof::None, false),
-            (serving(1, 3, true), 2, Proof::None, false),
-            (serving(1, 3, false), 1, Proof::None, false),
-            (serving(1, 3, false), 2, Proof::None, true),
-            (serving(1, 3, true), 0, Proof::Disk, false),
-            (serving(1, 3, true), 1, Proof::Disk, true),
-            (serving(1, 3, true), 0, Proof::Secret, true),
+        for (own, addresses, is_proven, stops) in [
+            (serving(1, 1, true), 1, false, false),
+            (serving(1, 1, false), 1, false, false),
+            (serving(1, 3, true), 2, false, false),
+            (serving(1, 3, false), 1, false, false),
+            (serving(1, 3, false), 2, false, true),
+            (serving(1, 3, true), 0, true, true),
         ] {
             let announcement = Announcement {
                 predecessors: vec![own.cluster],
@@ -146,9 +151,38 @@ mod tests {
             let rival = Rival {
                 announcement,
                 addresses,
-                proof,
+                is_proven,
             };
             assert_eq!(rival.fences(&own), stops, "{own:?} against {rival:?}");
+        }
+    }
+
+    #[test]
+    fn a_stranger_borrows_no_proof_from_a_relative() {
+        let own = serving(1, 3, true);
+        let fenced = Rival {
+            announcement: Announcement {
+                predecessors: vec![own.cluster],
+                standing: Standing::Yielded,
+                ..serving(2, 1, false)
+            },
+            addresses: 0,
+            is_proven: true,
+        };
+        let stranger = Rival {
+            announcement: Announcement {
+                standing: Standing::Serving,
+                is_successor: true,
+                insists: true,
+                ..fenced.announcement.clone()
+            },
+            addresses: 1,
+            is_proven: false,
+        };
+
+        for (mut rival, other) in [(fenced.clone(), stranger.clone()), (stranger, fenced)] {
+            rival.merge(other);
+            assert!(!rival.fences(&own));
         }
     }
 }

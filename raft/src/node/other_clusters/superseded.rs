@@ -7,9 +7,10 @@ use mesto_storage::Log;
 
 use super::OtherClusters;
 use super::rivals::Rival;
+use super::turn::Turn;
 use crate::log_store::{MetaError, get_meta, put_meta};
 use crate::node::Inner;
-use crate::peer::announcement::{Announcement, Standing, Superseded};
+use crate::peer::announcement::{Announcement, SUCCESSOR_PRECEDENCE, Superseded};
 
 const SUPERSEDED_META: &str = "superseded";
 
@@ -17,25 +18,21 @@ pub(in crate::node) fn load_superseded(log: &Log) -> Result<Option<Superseded>, 
     get_meta(log, SUPERSEDED_META)
 }
 
-/// The record for a rival that fences `own`, if that is its successor, or has newer data and has kept it fenced for some time.
-pub(super) fn superseding(own: &Announcement, winner: &Rival) -> Option<Superseded> {
+/// The record for a rival that fences this node, if that is the successor of `own`, or has writes that `own` lacks and has kept this
+/// node fenced for some time. The record also stops the members that do not see the rival.
+pub(super) fn superseding(own: &Announcement, turn: Turn, winner: &Rival) -> Option<Superseded> {
     let theirs = &winner.announcement;
     let is_real_relative = theirs.has_data && !theirs.is_drill && own.is_related_to(theirs);
     if !is_real_relative || !winner.is_believed(own) {
         return None;
     }
 
-    let is_newer = theirs.serves_data() && theirs.written_at_ms > own.used_at_ms;
-    let written_at_ms = if winner.succeeds(own) {
-        theirs.precedence_over(own.cluster)
-    } else if is_newer && own.standing == Standing::Yielded {
-        theirs.written_at_ms
-    } else {
-        return None;
-    };
-    Some(Superseded {
+    // A restored cluster of version 0.4 tells only the time of its last write.
+    let has_writes = theirs.has_writes_to_lose() || theirs.written_at_ms > own.used_at_ms;
+    let has_outlasted = turn.has_yielded() && theirs.serves_data() && has_writes;
+    (winner.succeeds(own) || has_outlasted).then(|| Superseded {
         by: theirs.cluster,
-        written_at_ms,
+        written_at_ms: theirs.precedence_over(own).max(SUCCESSOR_PRECEDENCE),
     })
 }
 

@@ -40,6 +40,10 @@ impl Turn {
         matches!(self, Self::GivingWay { .. })
     }
 
+    pub(super) fn has_yielded(self) -> bool {
+        matches!(self, Self::GivingWay { rounds } if rounds >= YIELD_ROUNDS)
+    }
+
     pub(super) fn is_taken(self) -> bool {
         matches!(self, Self::Taken { .. })
     }
@@ -47,7 +51,7 @@ impl Turn {
     /// The standing of this node alone. Clients are served as soon as it is in step, which may be before the next round.
     pub(super) fn standing(self, is_stalled: bool, is_in_step: bool) -> Standing {
         match self {
-            Self::GivingWay { rounds } if rounds >= YIELD_ROUNDS => Standing::Yielded,
+            _ if self.has_yielded() => Standing::Yielded,
             Self::Taken { rounds_left } if rounds_left > 0 || is_in_step => Standing::Serving,
             _ if is_stalled => Standing::Stalled,
             _ => Standing::Starting,

@@ -28,7 +28,7 @@ impl OtherClusters {
     pub(super) fn is_overruled(&self, rival: &Rival, own: &Announcement) -> bool {
         let theirs = &rival.announcement;
         let opposed = if rival.is_believed(own) {
-            theirs.precedence_over(own.cluster)
+            theirs.precedence_over(own)
         } else {
             0
         };
@@ -87,7 +87,7 @@ impl Node {
 
             // The clock of the rival's own decision may have been ahead.
             let recorded = superseded.map_or(0, |record| record.written_at_ms);
-            let opposed = recorded.max(theirs.precedence_over(ours));
+            let opposed = recorded.max(theirs.precedence_over(&without_claim(ours)));
             let precedence = SUCCESSOR_PRECEDENCE + inner.monitor.now_ms();
             let decision = Overruled {
                 cluster: theirs.cluster,

@@ -6,6 +6,7 @@ use tokio::time::sleep;
 
 use super::{A_WHILE, Site};
 use crate::Severity;
+use crate::tests::harness::{address, place};
 
 /// Machine 3 was restored and has booked. All machines are off.
 async fn after_a_restore(is_new_machine: bool, is_copy: bool) -> Site {
@@ -62,17 +63,47 @@ async fn after_a_partition_the_successor_that_has_booked_goes_on() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn siblings_with_different_secrets_agree_after_a_partition() {
-    let mut site = after_a_restore(true, false).await;
-    site.restore(1, false).await;
-    site.cluster.cut(3, true);
-    site.start(&[1, 3]).await;
-    sleep(A_WHILE).await;
-    assert_eq!(site.ready(), [1, 3]);
+async fn siblings_with_different_secrets_agree_on_the_one_in_use_after_a_partition() {
+    // The ids of the clusters must not decide.
+    for (used, unused) in [(1, 3), (3, 1)] {
+        let mut site = Site::new(20, false).await;
+        site.stop(&[1, 2, 3]).await;
+        site.replace_machine(3);
+        site.restore(1, false).await;
+        site.restore(3, false).await;
+        site.cluster.cut(3, true);
+        site.start(&[1, 3]).await;
+        site.book(used).await;
+        sleep(A_WHILE).await;
+        assert_eq!(site.ready(), [1, 3]);
 
-    site.cluster.cut(3, false);
-    sleep(Duration::from_secs(2)).await;
-    assert_eq!(site.settle().await.len(), 1);
+        site.cluster.cut(3, false);
+        sleep(Duration::from_secs(2)).await;
+        assert_eq!(site.settle().await, [used]);
+        assert_eq!(site.alarm(unused), Some(Severity::Refusing));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn members_that_do_not_see_the_winner_give_way_too() {
+    let mut site = after_a_restore(false, false).await;
+    site.start(&[3, 4, 5]).await;
+    for id in [4, 5] {
+        let added = site.cluster.nodes[&3].add_node(id, place(id)).await;
+        added.expect("it is empty");
+    }
+
+    let links = [3, 4, 5].map(|from| [1, 2].map(|to| (from, address(to))));
+    site.cluster.network.refused.lock().extend(links.concat());
+    site.cluster.cut_from(3, &[1, 2], true);
+    site.start(&[1, 2]).await;
+    sleep(A_WHILE).await;
+    assert_eq!(site.ready(), [1, 2, 3, 4, 5]);
+
+    // Only the old nodes can call, and they know only node 3. They get no proof, and insist.
+    site.cluster.cut_from(3, &[1, 2], false);
+    sleep(A_WHILE).await;
+    assert_eq!(site.settle().await, [1, 2]);
 }
 
 #[tokio::test(start_paused = true)]

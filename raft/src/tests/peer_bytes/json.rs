@@ -9,7 +9,6 @@ use crate::codec;
 use crate::peer::announcement::{self, Caller, Standing};
 use crate::peer::join::{JoinAnswer, JoinRequest};
 use crate::peer::report;
-use crate::peer::wire::Keyring;
 
 /// One `name text` line for each message.
 const RELEASED: &str = include_str!("../../../tests/golden/peer-json.txt");
@@ -64,8 +63,8 @@ fn rewrite_report(text: &str) -> Vec<u8> {
 fn rewrite_caller(mac: &str, text: &str) -> Vec<u8> {
     let mac = blake3::Hash::from_hex(mac).expect("a MAC");
     let question = [mac.as_bytes(), text.as_bytes()].concat();
-    let opened = Caller::open(&question, &Keyring::new(&key()));
-    let (caller, has_secret) = opened.expect("the released question decodes");
+    let caller = Caller::read(&question).expect("the released question decodes");
+    let has_secret = Caller::is_sealed_with(&question, &key());
     assert!(has_secret, "the MAC has changed");
 
     caller.seal(&key())[blake3::OUT_LEN..].to_vec()
