@@ -5,17 +5,19 @@
 
 use bytes::Bytes;
 use mesto_storage::Applied;
-use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse, VoteRequest, VoteResponse};
+use openraft::raft::{AppendEntriesRequest, VoteRequest};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::admissions::Change;
 use crate::backup::Provenance;
 use crate::codec;
+use crate::peer::consensus::{
+    Append, AppendAnswer, RequestVote, SnapshotAnswer, SnapshotChunk, TransferLeader, VoteAnswer,
+};
 use crate::peer::join::{JoinRequest, JoinToken};
 use crate::peer::messages::{
-    ControlAnswer, ControlRequest, Introduction, Outcome, PeerStatus, ProposeBatch, SnapshotAnswer,
-    SnapshotChunk, TracedCommand, TransferLeader,
+    ControlAnswer, ControlRequest, Introduction, Outcome, PeerStatus, ProposeBatch, TracedCommand,
 };
 use crate::peer::wire::{self, ClusterKey, Kind};
 use crate::segment::{LogSegment, with_checksum};
@@ -133,8 +135,8 @@ fn messages() -> Vec<Vec<u8>> {
         leader_commit: None,
     };
     let bodies = [
-        codec::encode(&append),
-        codec::encode(&VoteRequest::<Types>::new(vote, None)),
+        codec::encode(&Append::from(append)),
+        codec::encode(&RequestVote::from(VoteRequest::new(vote, None))),
         codec::encode(&batch()),
         codec::encode(&Introduction {
             node: 1,
@@ -173,8 +175,8 @@ fn raft_message(bytes: &[u8]) -> Result<(), String> {
         return Ok(());
     };
     match kind % KINDS {
-        0 => again::<AppendEntriesRequest<Types>>(body),
-        1 => again::<VoteRequest<Types>>(body),
+        0 => again::<Append>(body),
+        1 => again::<RequestVote>(body),
         2 => again::<SnapshotChunk>(body),
         3 => again::<ProposeBatch>(body),
         4 => again::<ControlRequest>(body),
@@ -191,10 +193,10 @@ fn raft_message(bytes: &[u8]) -> Result<(), String> {
         }
         7 => again::<Vec<Outcome>>(body),
         8 => again::<SnapshotAnswer>(body),
-        9 => again::<AppendEntriesResponse<Types>>(body),
+        9 => again::<AppendAnswer>(body),
         10 => again::<TransferLeader>(body),
         _ => {
-            again::<VoteResponse<Types>>(body)?;
+            again::<VoteAnswer>(body)?;
             again::<ControlAnswer>(body)?;
             again::<NodeId>(body)
         }

@@ -17,7 +17,7 @@ use openraft::network::{
 };
 use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, StreamAppendResult,
-    TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
+    TransferLeaderError, TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -27,11 +27,15 @@ use tokio::time::Instant;
 use crate::blocking::Blocking;
 use crate::log_compaction::LogRetention;
 use crate::peer::client::{CallError, Peers};
-use crate::peer::messages::{PeerStatus, SnapshotAnswer, SnapshotChunk, TransferLeader};
+use crate::peer::consensus::{
+    Append, AppendAnswer, RequestVote, SnapshotAnswer, SnapshotChunk, TransferAnswer,
+    TransferLeader, VoteAnswer, WireSnapshotMeta, WireVote,
+};
+use crate::peer::messages::PeerStatus;
 use crate::peer::transport::Lane;
 use crate::peer::wire::Kind;
 use crate::state_machine::{SnapshotData, SnapshotFile};
-use crate::types::{Member, NodeId, SnapshotMeta, StoredLogId, Types, Vote};
+use crate::types::{Member, NodeId, SnapshotMeta, Types, Vote};
 
 /// The size of the pieces that a snapshot travels in, in bytes.
 const SNAPSHOT_CHUNK_BYTES: usize = 1 << 20;
@@ -129,6 +133,17 @@ impl Client {
             CallError::Lost(_) => RPCError::Network(NetworkError::new(&error)),
         })
     }
+
+    async fn request_vote(
+        &self,
+        kind: Kind,
+        request: VoteRequest<Types>,
+        timeout: Duration,
+    ) -> Result<VoteResponse<Types>, RPCError<Types>> {
+        let request = RequestVote::from(request);
+        let answer: VoteAnswer = self.ask(Lane::Heartbeat, kind, &request, timeout).await?;
+        Ok(answer.into())
+    }
 }
 
 impl RaftNetworkV2<Types> for Client {
@@ -144,17 +159,18 @@ impl RaftNetworkV2<Types> for Client {
         } else {
             self.network.append_timeout
         };
-        let answer = self
-            .ask(self.lane, Kind::AppendEntries, &rpc, timeout)
-            .await;
+        let answer: AppendAnswer = self
+            .ask(self.lane, Kind::AppendEntries, &Append::from(rpc), timeout)
+            .await?;
+
         // A heartbeat names the last entry that the member has acknowledged.
-        if self.lane == Lane::Heartbeat && matches!(answer, Ok(AppendEntriesResponse::Conflict)) {
+        if self.lane == Lane::Heartbeat && matches!(answer, AppendAnswer::Conflict) {
             tracing::warn!(
                 member = self.target,
                 "a member has lost log entries that it had acknowledged, and is sent them again: was its directory put back from a copy?"
             );
         }
-        answer
+        Ok(answer.into())
     }
 
     fn stream_append<'s, S>(
@@ -177,8 +193,7 @@ impl RaftNetworkV2<Types> for Client {
         rpc: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        self.ask(Lane::Heartbeat, Kind::Vote, &rpc, option.hard_ttl())
-            .await
+        self.request_vote(Kind::Vote, rpc, option.hard_ttl()).await
     }
 
     async fn pre_vote(
@@ -186,7 +201,7 @@ impl RaftNetworkV2<Types> for Client {
         rpc: VoteRequest<Types>,
         option: RPCOption,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
-        self.ask(Lane::Heartbeat, Kind::PreVote, &rpc, option.hard_ttl())
+        self.request_vote(Kind::PreVote, rpc, option.hard_ttl())
             .await
     }
 
@@ -195,18 +210,16 @@ impl RaftNetworkV2<Types> for Client {
         req: TransferLeaderRequest<Types>,
         option: RPCOption,
     ) -> Result<TransferLeaderResponse<Types>, RPCError<Types>> {
-        let wire = TransferLeader {
-            from_leader: *req.from_leader(),
-            to: *req.to_node_id(),
-            last_log_id: req.last_log_id().map(|id| StoredLogId::from(*id)),
-        };
-        self.ask(
-            Lane::Heartbeat,
-            Kind::TransferLeader,
-            &wire,
-            option.hard_ttl(),
-        )
-        .await
+        let request = TransferLeader::from(req);
+        let answer: TransferAnswer = self
+            .ask(
+                Lane::Heartbeat,
+                Kind::TransferLeader,
+                &request,
+                option.hard_ttl(),
+            )
+            .await?;
+        Ok(answer.map_err(TransferLeaderError::from))
     }
 
     async fn full_snapshot(
@@ -353,8 +366,8 @@ impl Client {
                 Err(error) => return Err(cannot_send(&error)),
             };
             let chunk = SnapshotChunk {
-                vote,
-                meta: meta.clone(),
+                vote: WireVote(vote),
+                meta: WireSnapshotMeta(meta.clone()),
                 total_bytes,
                 offset,
                 data: Bytes::from(data),
@@ -366,7 +379,7 @@ impl Client {
                 .ask(Lane::Snapshot, Kind::SnapshotChunk, &chunk, timeout)
                 .await?
             {
-                SnapshotAnswer::Done(response) => return Ok(response),
+                SnapshotAnswer::Done(WireVote(vote)) => return Ok(SnapshotResponse { vote }),
                 SnapshotAnswer::Failed => {
                     // It may be the receiver's disk, or our own file, which is checked before the next try.
                     return Err(cannot_send(&"the receiver could not store it"));
@@ -389,7 +402,7 @@ mod tests {
     use tokio::sync::mpsc;
 
     use super::*;
-    use crate::types::{Entry, LogId};
+    use crate::types::{Entry, LogId, StoredLogId};
 
     const SECOND: u64 = 1000;
 

@@ -235,10 +235,34 @@ impl Members {
 }
 
 #[derive(Serialize, Deserialize)]
-enum StoredPayload {
+pub(crate) enum StoredPayload {
     Blank,
     Command(Command),
     Members(Members),
+}
+
+impl StoredPayload {
+    pub(crate) fn of(entry: &Entry) -> Self {
+        match &entry.payload {
+            EntryPayload::Blank => Self::Blank,
+            EntryPayload::Normal(command) => Self::Command(command.clone()),
+            EntryPayload::Membership(membership) => {
+                Self::Members(Members::from_membership(membership))
+            }
+        }
+    }
+
+    pub(crate) fn into_entry(self, log_id: StoredLogId) -> Result<Entry, CodecError> {
+        let payload = match self {
+            Self::Blank => EntryPayload::Blank,
+            Self::Command(command) => EntryPayload::Normal(command),
+            Self::Members(members) => EntryPayload::Membership(members.to_membership()?),
+        };
+        Ok(Entry {
+            log_id: log_id.into(),
+            payload,
+        })
+    }
 }
 
 #[derive(Serialize, Deserialize)]
@@ -249,32 +273,13 @@ struct StoredEntry {
 
 /// The stored form of `entry`; its index is kept beside it, by the log.
 pub(crate) fn encode_entry(entry: &Entry) -> Bytes {
-    let payload = match &entry.payload {
-        EntryPayload::Blank => StoredPayload::Blank,
-        EntryPayload::Normal(command) => StoredPayload::Command(command.clone()),
-        EntryPayload::Membership(membership) => {
-            StoredPayload::Members(Members::from_membership(membership))
-        }
-    };
     Bytes::from(codec::encode(&StoredEntry {
         term: *entry.log_id.leader_id,
-        payload,
+        payload: StoredPayload::of(entry),
     }))
 }
 
 pub(crate) fn decode_entry(index: u64, bytes: &[u8]) -> Result<Entry, CodecError> {
-    let stored: StoredEntry = codec::decode(bytes)?;
-    let payload = match stored.payload {
-        StoredPayload::Blank => EntryPayload::Blank,
-        StoredPayload::Command(command) => EntryPayload::Normal(command),
-        StoredPayload::Members(members) => EntryPayload::Membership(members.to_membership()?),
-    };
-    Ok(Entry {
-        log_id: StoredLogId {
-            term: stored.term,
-            index,
-        }
-        .into(),
-        payload,
-    })
+    let StoredEntry { term, payload } = codec::decode(bytes)?;
+    payload.into_entry(StoredLogId { term, index })
 }

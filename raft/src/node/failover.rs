@@ -28,6 +28,7 @@ use self::heartbeats::Heartbeats;
 use super::{Inner, RETRY_PAUSE, Tuning};
 use crate::format::FAILOVER_FORMAT;
 use crate::peer::client::CallError;
+use crate::peer::consensus::WireVote;
 use crate::peer::messages::Witness;
 use crate::peer::transport::Lane;
 use crate::peer::wire::{Kind, Refusal};
@@ -192,7 +193,13 @@ impl Inner {
             let to = (id, membership.get_node(&id)?);
             let answer = self
                 .peers
-                .call::<_, Option<Witness>>(Lane::Heartbeat, Kind::LeaderCheck, to, &vote, limit)
+                .call::<_, Option<Witness>>(
+                    Lane::Heartbeat,
+                    Kind::LeaderCheck,
+                    to,
+                    &WireVote(vote),
+                    limit,
+                )
                 .await;
             Some((id, answer.ok()??))
         };

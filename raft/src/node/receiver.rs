@@ -6,7 +6,7 @@ use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use mesto_storage::SnapshotWriter;
 use mesto_storage::snapshot::SnapshotRestore;
-use openraft::raft::{AppendEntriesRequest, TransferLeaderRequest, VoteRequest};
+use openraft::raft::{AppendEntriesRequest, VoteRequest};
 use openraft::storage::Snapshot;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -16,14 +16,16 @@ use super::Inner;
 use crate::codec;
 use crate::identity::Identity;
 use crate::log_throttle::LogThrottle;
-use crate::peer::messages::{
-    ControlRequest, Introduction, ProposeBatch, SnapshotAnswer, SnapshotChunk, TransferLeader,
+use crate::peer::consensus::{
+    Append, AppendAnswer, RequestVote, SnapshotAnswer, SnapshotChunk, TransferLeader,
+    TransferRefusal, VoteAnswer, WireSnapshotMeta, WireVote,
 };
+use crate::peer::messages::{ControlRequest, Introduction, ProposeBatch};
 use crate::peer::report;
 use crate::peer::transport::Receive;
 use crate::peer::wire::{FrameError, Keyring, Kind, Refusal, Request};
 use crate::state_machine::{Filled, Progress, SnapshotData, snapshot_name};
-use crate::types::{LogId, NodeId, Party, SnapshotMeta, Types, Vote};
+use crate::types::{LogId, NodeId, Party, SnapshotMeta, Vote};
 
 pub(crate) struct Receiver {
     pub(crate) keys: Arc<Keyring>,
@@ -148,35 +150,34 @@ impl Receiver {
         let raft = &node.raft;
         match kind {
             Kind::AppendEntries => {
-                let rpc: AppendEntriesRequest<Types> = read(body)?;
+                let rpc = AppendEntriesRequest::from(read::<Append>(body)?);
                 if !node.append_fits(from, &rpc) {
                     return Err(Refusal::Diverged);
                 }
                 node.admit_leader(from, rpc.vote)?;
                 self.forget_what_others_sent(node, &rpc.vote);
-                reply(raft.append_entries(rpc).await)
+                reply(raft.append_entries(rpc).await.map(AppendAnswer::from))
             }
             Kind::Vote | Kind::PreVote => {
-                let rpc: VoteRequest<Types> = read(body)?;
+                let rpc = VoteRequest::from(read::<RequestVote>(body)?);
                 if !node.candidate_fits(from, rpc.last_log_id) {
                     Err(Refusal::Diverged)
                 } else if kind == Kind::Vote {
-                    reply(raft.vote(rpc).await)
+                    reply(raft.vote(rpc).await.map(VoteAnswer::from))
                 } else if node.is_faulty(from) {
                     Err(Refusal::Faulty)
                 } else {
-                    reply(raft.pre_vote(rpc).await)
+                    reply(raft.pre_vote(rpc).await.map(VoteAnswer::from))
                 }
             }
             Kind::TransferLeader => {
-                let wire: TransferLeader = read(body)?;
-                let last_log_id = wire.last_log_id.map(LogId::from);
-                let request = TransferLeaderRequest::new(wire.from_leader, wire.to, last_log_id);
-                reply(raft.handle_transfer_leader(request).await)
+                let request: TransferLeader = read(body)?;
+                let handled = raft.handle_transfer_leader(request.into()).await;
+                reply(handled.map(|answer| answer.map_err(TransferRefusal::from)))
             }
             Kind::SnapshotChunk => {
                 let chunk: SnapshotChunk = read(body)?;
-                node.note_leader_term(chunk.vote.leader_id.term);
+                node.note_leader_term(chunk.vote.0.leader_id.term);
                 Ok(codec::encode(&self.take_chunk(node, from, chunk).await))
             }
             Kind::Propose => {
@@ -196,7 +197,10 @@ impl Receiver {
             }
             Kind::Step => Ok(codec::encode(&node.take_step(read(body)?).await)),
             Kind::Message => Ok(codec::encode(&node.gossip.receive(&read::<Bytes>(body)?))),
-            Kind::LeaderCheck => Ok(codec::encode(&node.check_leader(read(body)?).await)),
+            Kind::LeaderCheck => {
+                let WireVote(vote) = read(body)?;
+                Ok(codec::encode(&node.check_leader(vote).await))
+            }
             Kind::Probe => Ok(codec::encode(&node.answer_probe(from, read(body)?))),
             Kind::Callback => {
                 let answers = node.call_back(request.header.from, read(body)?).await;
@@ -243,37 +247,40 @@ impl Receiver {
         from: NodeId,
         chunk: SnapshotChunk,
     ) -> Result<SnapshotAnswer, std::io::Error> {
+        let WireVote(vote) = chunk.vote;
+        let WireSnapshotMeta(meta) = chunk.meta;
+
         let applied = self.progress.record.lock().log_id.map(LogId::from);
-        if chunk.meta.last_log_id <= applied {
+        if meta.last_log_id <= applied {
             // Its answer was lost, or it comes too late. Consensus declines it, and is asked without the file.
             *slot = None;
             let nothing = Snapshot {
-                meta: chunk.meta,
+                meta,
                 snapshot: SnapshotData::Received {
                     name: String::new(),
                     filled: Filled::default(),
                 },
             };
-            let response = node.raft.install_full_snapshot(chunk.vote, nothing).await;
+            let response = node.raft.install_full_snapshot(vote, nothing).await;
             return response
-                .map(SnapshotAnswer::Done)
+                .map(|response| SnapshotAnswer::Done(WireVote(response.vote)))
                 .map_err(std::io::Error::other);
         }
         let belongs = slot.as_ref().is_some_and(|incoming| {
             incoming.from == from
-                && incoming.vote == chunk.vote
-                && incoming.meta == chunk.meta
+                && incoming.vote == vote
+                && incoming.meta == meta
                 && incoming.total_bytes == chunk.total_bytes
         });
         if chunk.offset == 0 {
             // The name differs from that of a snapshot of our own at the same log id, which may be in use.
-            let name = format!("{}-from-{from}", snapshot_name(&chunk.meta));
+            let name = format!("{}-from-{from}", snapshot_name(&meta));
             *slot = None;
             let writer = node.files.create(&name).map_err(std::io::Error::other)?;
             *slot = Some(Incoming {
                 from,
-                vote: chunk.vote,
-                meta: chunk.meta.clone(),
+                vote,
+                meta: meta.clone(),
                 total_bytes: chunk.total_bytes,
                 offset: 0,
                 writer,
@@ -332,7 +339,7 @@ impl Receiver {
             // It was declined: a newer leader, or a state that is further already.
             remove_file(node, &name);
         }
-        Ok(SnapshotAnswer::Done(response))
+        Ok(SnapshotAnswer::Done(WireVote(response.vote)))
     }
 }
 

@@ -1,4 +1,4 @@
-//! The bodies of this package's peer messages. Raft's own messages are openraft's types.
+//! The bodies of this package's peer messages. Raft's own are in [`consensus`](super::consensus).
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -9,29 +9,7 @@ use thiserror::Error;
 
 use crate::admissions::{Role, TokenHash};
 use crate::health::survey::Condition;
-use crate::types::{ClusterId, Member, NodeId, SnapshotMeta, StorageId, StoredLogId, Types, Vote};
-
-/// A piece of a snapshot's file.
-#[derive(Serialize, Deserialize)]
-pub(crate) struct SnapshotChunk {
-    pub(crate) vote: Vote,
-    pub(crate) meta: SnapshotMeta,
-    /// The length of the whole file in bytes.
-    pub(crate) total_bytes: u64,
-    /// Where this piece begins.
-    pub(crate) offset: u64,
-    pub(crate) data: Bytes,
-}
-
-#[derive(Serialize, Deserialize)]
-pub(crate) enum SnapshotAnswer {
-    /// The receiver wants the chunk at this offset next; 0 if it lost the earlier chunks.
-    Continue { offset: u64 },
-    /// The file was whole, and is installed, or refused because of a higher vote.
-    Done(openraft::raft::SnapshotResponse<Types>),
-    /// The file could not be stored.
-    Failed,
-}
+use crate::types::{ClusterId, Member, NodeId, StorageId, StoredLogId};
 
 /// The outcome of a forwarded command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -157,14 +135,6 @@ pub enum ControlError {
     /// It may or may not have been done.
     #[error("the outcome is not known")]
     Unknown,
-}
-
-/// A request to hand leadership over; openraft's own type does not travel.
-#[derive(Serialize, Deserialize)]
-pub(crate) struct TransferLeader {
-    pub(crate) from_leader: Vote,
-    pub(crate) to: NodeId,
-    pub(crate) last_log_id: Option<StoredLogId>,
 }
 
 /// The report of a voter that believes the leader is dead.

@@ -1,16 +1,20 @@
-//! The messages that hold openraft's types. Neighbouring fields have different values, so that swapping them changes the bytes.
+//! Raft's own messages, made from openraft's types. Neighbouring fields have different values, so that swapping them changes the bytes.
 
 use bytes::Bytes;
 use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, TransferLeaderError,
-    TransferLeaderResponse, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendEntriesResponse, TransferLeaderError, TransferLeaderRequest,
+    VoteRequest, VoteResponse,
 };
 use openraft::{EntryPayload, Membership};
 
 use super::{Golden, LOG_ID, disk, member};
 use crate::admissions::{Change, Role, Token};
 use crate::codec;
-use crate::peer::messages::{SnapshotAnswer, SnapshotChunk, TransferLeader, Witness};
+use crate::peer::consensus::{
+    Append, AppendAnswer, RequestVote, SnapshotAnswer, SnapshotChunk, TransferAnswer,
+    TransferLeader, TransferRefusal, VoteAnswer, WireEntry, WireSnapshotMeta, WireVote,
+};
+use crate::peer::messages::Witness;
 use crate::replacements::Replaced;
 use crate::types::{
     Command, Entry, LogId, Member, Members, NodeId, SnapshotMeta, StoredLogId, StoredMembership,
@@ -40,6 +44,11 @@ fn membership(voters: &[[NodeId; 3]]) -> Membership<NodeId, Member> {
     members.to_membership().expect("every voter is a member")
 }
 
+/// Converts a value for the wire, back, and for the wire again, so that its pinned bytes check both conversions.
+fn sent<Wire: From<T>, T: From<Wire>>(value: T) -> Wire {
+    Wire::from(T::from(Wire::from(value)))
+}
+
 pub(super) fn append_entries(golden: &mut Golden) {
     let first = AppendEntriesRequest::<Types> {
         vote: leader(),
@@ -47,19 +56,21 @@ pub(super) fn append_entries(golden: &mut Golden) {
         entries: Vec::new(),
         leader_commit: None,
     };
-    golden.pin("request_without_log", &first);
+    golden.pin("request_without_log", &sent::<Append, _>(first));
 
-    let request = |entries| AppendEntriesRequest::<Types> {
-        vote: leader(),
-        prev_log_id: Some(log_id(70_000)),
-        entries,
-        leader_commit: Some(log_id(69_999)),
+    let request = |entries| {
+        sent::<Append, _>(AppendEntriesRequest::<Types> {
+            vote: leader(),
+            prev_log_id: Some(log_id(70_000)),
+            entries,
+            leader_commit: Some(log_id(69_999)),
+        })
     };
     golden.pin("request_heartbeat", &request(Vec::new()));
 
     let mut batch = Vec::new();
     for (name, entry) in entries() {
-        golden.pin(&format!("entry_{name}"), &entry);
+        golden.pin(&format!("entry_{name}"), &WireEntry(entry.clone()));
         batch.push(entry);
     }
     golden.pin("request", &request(batch));
@@ -71,11 +82,8 @@ pub(super) fn append_entries(golden: &mut Golden) {
         AppendEntriesResponse::Conflict,
         AppendEntriesResponse::HigherVote(candidate()),
     ];
-    golden.pin_variants("answer", &answers);
-    golden.pin(
-        "answer_nothing_stored",
-        &AppendEntriesResponse::<Types>::PartialSuccess(None),
-    );
+    golden.pin_variants("answer", &answers.map(sent::<AppendAnswer, _>));
+    golden.pin("answer_nothing_stored", &AppendAnswer::PartialSuccess(None));
 }
 
 fn entries() -> impl Iterator<Item = (&'static str, Entry)> {
@@ -134,19 +142,23 @@ fn admissions() -> Vec<Change> {
 }
 
 pub(super) fn vote(golden: &mut Golden) {
-    let request = |last_log_id, leadership_transfer| VoteRequest::<Types> {
-        vote: candidate(),
-        last_log_id,
-        leadership_transfer,
+    let request = |last_log_id, leadership_transfer| {
+        sent::<RequestVote, _>(VoteRequest::<Types> {
+            vote: candidate(),
+            last_log_id,
+            leadership_transfer,
+        })
     };
     golden.pin("request", &request(Some(log_id(70_000)), false));
     golden.pin("request_in_transfer", &request(Some(log_id(70_000)), true));
     golden.pin("request_without_log", &request(None, false));
 
-    let answer = |vote, vote_granted, last_log_id| VoteResponse::<Types> {
-        vote,
-        vote_granted,
-        last_log_id,
+    let answer = |vote, vote_granted, last_log_id| {
+        sent::<VoteAnswer, _>(VoteResponse::<Types> {
+            vote,
+            vote_granted,
+            last_log_id,
+        })
     };
     golden.pin("answer_granted", &answer(candidate(), true, None));
     golden.pin(
@@ -156,12 +168,10 @@ pub(super) fn vote(golden: &mut Golden) {
 }
 
 pub(super) fn transfer_leader(golden: &mut Golden) {
-    let request = |last_log_id| TransferLeader {
-        from_leader: leader(),
-        to: 3,
-        last_log_id,
+    let request = |last_log_id| {
+        sent::<TransferLeader, _>(TransferLeaderRequest::new(leader(), 3, last_log_id))
     };
-    golden.pin("request", &request(Some(LOG_ID)));
+    golden.pin("request", &request(Some(LOG_ID.into())));
     golden.pin("request_without_log", &request(None));
 
     let errors = [
@@ -173,20 +183,21 @@ pub(super) fn transfer_leader(golden: &mut Golden) {
             expected: Some(log_id(70_000)),
             actual: Some(log_id(69_999)),
         },
-    ];
+    ]
+    .map(sent::<TransferRefusal, _>);
     golden.pin_variants("error", &errors);
 
     let [error, ..] = errors;
-    golden.pin_variants::<TransferLeaderResponse<Types>>("answer", &[Ok(()), Err(error)]);
+    golden.pin_variants::<TransferAnswer>("answer", &[Ok(()), Err(error)]);
 }
 
 pub(super) fn snapshot_chunk(golden: &mut Golden) {
     let chunk = |last_log_id, last_membership| SnapshotChunk {
-        vote: leader(),
-        meta: SnapshotMeta {
+        vote: WireVote(leader()),
+        meta: WireSnapshotMeta(SnapshotMeta {
             last_log_id,
             last_membership,
-        },
+        }),
         total_bytes: 5 << 30,
         offset: 1 << 20,
         data: Bytes::from_static(b"chunk"),
@@ -200,14 +211,14 @@ pub(super) fn snapshot_chunk(golden: &mut Golden) {
 
     let answers = [
         SnapshotAnswer::Continue { offset: 2 << 20 },
-        SnapshotAnswer::Done(SnapshotResponse { vote: leader() }),
+        SnapshotAnswer::Done(WireVote(leader())),
         SnapshotAnswer::Failed,
     ];
     golden.pin_variants("answer", &answers);
 }
 
 pub(super) fn leader_check(golden: &mut Golden) {
-    golden.pin("request", &leader());
+    golden.pin("request", &WireVote(leader()));
 
     let witness = |last_log, may_stand| {
         Some(Witness {
