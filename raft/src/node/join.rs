@@ -182,14 +182,21 @@ impl Inner {
     ) -> ControlAnswer {
         let _turn = self.lock_membership().await?;
         let now_ms = self.catch_up_as_leader().await?;
+        let mut after = self.progress.record.lock().clone();
+
+        // A newcomer with the cluster secret renews its expired token. Its interrupted join goes on under the id that it was given.
+        let earlier = after.admissions.token(hash);
+        let spent_on = earlier
+            .and_then(|token| token.spent_on)
+            .filter(|(node, _)| !after.is_removed(*node));
         let token = Token {
             hash,
             role,
             expires_ms: now_ms.saturating_add(ttl_ms),
-            spent_on: None,
+            spent_on,
         };
+
         let change = Change::AddToken { token, now_ms };
-        let mut after = self.progress.record.lock().clone();
         after.change_admissions(&change);
         if after.admissions.token(hash).is_none() || !after.has_room_for(&Member::default()) {
             return refuse("too many join tokens are unused: use one, or wait until one expires");
