@@ -16,7 +16,7 @@ use crate::types::{
     Types, Vote,
 };
 
-/// A vote: its term, its node as an option that is always set, and whether a majority has granted it.
+/// A vote. Released nodes expect its node id as an `Option`, although it is always set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct WireVote(pub(crate) Vote);
 
@@ -38,7 +38,7 @@ impl<'de> Deserialize<'de> for WireVote {
     }
 }
 
-/// A log entry: its id and its payload.
+/// A log entry. Its payload has the same layout as on disk.
 pub(crate) struct WireEntry(pub(crate) Entry);
 
 impl Serialize for WireEntry {
@@ -57,7 +57,7 @@ impl<'de> Deserialize<'de> for WireEntry {
     }
 }
 
-/// What a snapshot covers: its last log id, the log id of its membership, the members, and a name that is always empty.
+/// A snapshot's metadata. Released nodes expect a snapshot id at the end, which is unused and sent as an empty string.
 pub(crate) struct WireSnapshotMeta(pub(crate) SnapshotMeta);
 
 impl Serialize for WireSnapshotMeta {
@@ -73,7 +73,7 @@ impl Serialize for WireSnapshotMeta {
 impl<'de> Deserialize<'de> for WireSnapshotMeta {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         type Fields = (Option<StoredLogId>, Option<StoredLogId>, Members, String);
-        let (last_log_id, membership_log_id, members, _name) = Fields::deserialize(deserializer)?;
+        let (last_log_id, membership_log_id, members, _id) = Fields::deserialize(deserializer)?;
 
         let membership = members.to_membership().map_err(D::Error::custom)?;
         Ok(Self(SnapshotMeta {

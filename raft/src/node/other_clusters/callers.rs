@@ -22,7 +22,7 @@ impl Inner {
         self.peers.identity.cluster().is_none() || (self.is_alone() && !self.has_data())
     }
 
-    /// The keys of which the other cluster has some, if it is the relative that it claims to be.
+    /// Returns the keys that can prove a call between the two clusters: the ids of the disks that both may know, and the secret.
     pub(super) fn keys_shared_with(&self, theirs: &Announcement) -> Vec<ClusterKey> {
         let mut clusters = self.others.lock().history.predecessors.clone();
         clusters.extend(self.peers.identity.cluster().map(|cluster| Predecessor {
