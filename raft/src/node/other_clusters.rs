@@ -44,6 +44,8 @@ const LISTEN_TIME: Duration = Duration::from_millis(1_500);
 const PAUSE_TIME: Duration = Duration::from_secs(4);
 /// How long a rival still counts after it has gone, since it may only be restarting.
 const RESTART_TIME: Duration = Duration::from_secs(5);
+/// How many rounds a rival has to give way: longer than its own round, even if another address is silent.
+const IGNORED_ROUNDS: u32 = 10;
 /// How often a copy at other addresses asks its ancestor, and how long the answer that it serves counts.
 const ANCESTOR_INTERVAL: Duration = Duration::from_secs(2);
 const ANCESTOR_TIME: Duration = Duration::from_secs(10);
@@ -62,6 +64,8 @@ pub(super) struct OtherClusters {
     turn: Turn,
     /// Whether this node asks its rivals to give way whatever their rank.
     insists: bool,
+    /// For how many rounds in a row a rival has gone on serving beside this node.
+    rounds_ignored: u32,
     /// Since when other nodes can reach this one.
     listening_since: Option<Instant>,
     /// The announcements at this cluster's addresses, by peer address.
@@ -113,6 +117,7 @@ impl OtherClusters {
             remembered: None,
             turn: Turn::Asking { since: now },
             insists: false,
+            rounds_ignored: 0,
             listening_since: None,
             answers: BTreeMap::new(),
             callers: BTreeMap::new(),
@@ -204,7 +209,9 @@ impl OtherClusters {
         listen_time: Duration,
         is_in_step: bool,
     ) -> Option<Superseded> {
-        let rivals = self.rivals();
+        let mut rivals = self.rivals();
+        self.note_ignoring_rivals(own, &mut rivals);
+
         let mut winners = rivals.clone();
         winners.retain(|rival| rival.fences(own) && !self.is_overruled(rival, own));
 
@@ -239,6 +246,25 @@ impl OtherClusters {
         winners
             .iter()
             .find_map(|winner| superseded::superseding(own, self.turn, winner))
+    }
+
+    /// Counts a rival that ignores this node's calls as insisting. It may lack the key that proves them, and then says nothing.
+    fn note_ignoring_rivals(&mut self, own: &Announcement, rivals: &mut [Rival]) {
+        let ignores = |rival: &Rival| {
+            let theirs = &rival.announcement;
+            own.replaces(theirs) && theirs.serves_data() && !theirs.gives_way
+        };
+        if !self.turn.is_taken() || !rivals.iter().any(ignores) {
+            self.rounds_ignored = 0;
+            return;
+        }
+
+        self.rounds_ignored = self.rounds_ignored.saturating_add(1);
+        if self.rounds_ignored >= IGNORED_ROUNDS {
+            for rival in rivals.iter_mut().filter(|rival| ignores(rival)) {
+                rival.announcement.insists = true;
+            }
+        }
     }
 
     /// Whether the last answers are too old to serve by.

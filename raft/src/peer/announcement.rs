@@ -85,13 +85,18 @@ impl Announcement {
         (self.has_data, self.has_data && !self.is_drill)
     }
 
-    /// Whether it holds real data that no backup and no other cluster may have.
+    /// Whether people have written to it. An empty cluster, a drill and an unused restore lose nothing by giving way.
     pub(crate) fn has_writes_to_lose(&self) -> bool {
         let is_unused_restore = !self.predecessors.is_empty() && !self.is_successor;
         self.has_data && !self.is_drill && !is_unused_restore
     }
 
-    /// Whether it is this cluster, or has come from it.
+    /// Whether it was restored, and only one of its nodes runs.
+    pub(crate) fn is_lone_restore(&self) -> bool {
+        self.nodes == 1 && !self.predecessors.is_empty()
+    }
+
+    /// Whether it is `cluster`, or descends from it.
     pub(crate) fn is_or_follows(&self, cluster: ClusterId) -> bool {
         cluster == self.cluster || self.predecessors.contains(&cluster)
     }
@@ -182,7 +187,7 @@ impl Caller {
         [mac(key, &json).as_bytes(), &json[..]].concat().into()
     }
 
-    /// The caller of a question, whoever has sealed it.
+    /// Decodes the caller of a question without checking its MAC.
     pub(crate) fn read(question: &[u8]) -> Option<Self> {
         serde_json::from_slice(question.get(blake3::OUT_LEN..)?).ok()
     }

@@ -10,7 +10,7 @@
 //!
 //! Anybody can announce anything, so a cluster that serves and has writes to lose gives way only to a rival that it believes.
 //! Otherwise it *insists*, and the rival stops instead. A cluster that sees a relative also proves itself to it, so one of the two
-//! always stops. Versions 0.3 and 0.4 lack the second rule, so a successor insists too, which they understand.
+//! stops if they share a key. Versions 0.3 and 0.4 lack the second rule, so a successor insists too, which they understand.
 
 use crate::peer::announcement::{Announcement, Standing};
 
@@ -78,17 +78,19 @@ impl Rival {
 
     /// Whether this node must give way to it.
     pub(super) fn fences(&self, own: &Announcement) -> bool {
-        let needs_proof = own.standing == Standing::Serving && own.has_writes_to_lose();
+        // A single node in the place of several yields without proof, as in version 0.4, but only while the rival is there.
+        let is_outsized = own.is_lone_restore() && !own.has_most_addresses;
+        let needs_proof =
+            own.standing == Standing::Serving && own.has_writes_to_lose() && !is_outsized;
         self.outranks(own) && (!needs_proof || self.is_believed(own))
     }
 }
 
 /// The third rule. It must stay as versions 0.3 and 0.4 have it, or each of two clusters could take itself for the winner.
 fn rank(of: &Announcement) -> impl Ord + use<> {
-    let is_lone_successor = of.nodes == 1 && !of.predecessors.is_empty();
     let size = (
         of.nodes > 1,
-        is_lone_successor,
+        of.is_lone_restore(),
         of.has_most_addresses,
         of.nodes,
     );

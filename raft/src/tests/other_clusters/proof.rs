@@ -36,7 +36,12 @@ impl Site {
     }
 
     /// Restores the backup on a new machine that is cut off, and lets it meet the others. Returns the nodes that serve then.
-    async fn meet_a_restore(&mut self, id: NodeId, is_used: bool) -> Vec<NodeId> {
+    async fn meet_a_restore(
+        &mut self,
+        id: NodeId,
+        is_used: bool,
+        time_to_agree: Duration,
+    ) -> Vec<NodeId> {
         let others = self.ready();
         self.replace_machine(id);
         self.restore(id, false).await;
@@ -49,7 +54,7 @@ impl Site {
         assert_eq!(self.ready().len(), others.len() + 1, "both serve");
 
         self.cluster.cut(id, false);
-        sleep(MOMENT).await;
+        sleep(time_to_agree).await;
         self.settle().await
     }
 }
@@ -61,7 +66,7 @@ async fn one_serves_if_the_old_cluster_has_left_the_address_of_the_restore() {
         site.replace_member(1, 4, 4, 2).await;
         site.replace_member(3, 5, 5, 2).await;
 
-        assert_eq!(site.meet_a_restore(1, is_used).await, serving);
+        assert_eq!(site.meet_a_restore(1, is_used, MOMENT).await, serving);
     }
 }
 
@@ -73,7 +78,7 @@ async fn one_serves_if_the_backup_does_not_know_the_address_of_the_restore() {
         site.stop(&[4]).await;
         sleep(MOMENT).await;
 
-        assert_eq!(site.meet_a_restore(4, is_used).await, [2, 3]);
+        assert_eq!(site.meet_a_restore(4, is_used, MOMENT).await, [2, 3]);
     }
 }
 
@@ -85,7 +90,7 @@ async fn one_serves_if_every_disk_was_replaced_since_the_backup() {
         site.replace_member(3, 5, 5, 2).await;
         site.replace_member(2, 6, 2, 4).await;
 
-        assert_eq!(site.meet_a_restore(1, is_used).await, serving);
+        assert_eq!(site.meet_a_restore(1, is_used, MOMENT).await, serving);
     }
 }
 
@@ -159,4 +164,17 @@ async fn a_stranger_fences_a_cluster_without_writes_only_while_it_runs() {
     sleep(A_WHILE).await;
     network.receivers.lock().remove(&address(2));
     assert_eq!(site.settle().await, [1]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_restore_that_cannot_prove_itself_stops_beside_an_old_cluster_that_serves_on() {
+    // The backup is from before format 10, and the old cluster answers at one or at two of its addresses.
+    for third_address in [5, 3] {
+        let mut site = Site::new(35, false).await;
+        site.replace_member(1, 4, 4, 2).await;
+        site.replace_member(3, 5, third_address, 2).await;
+        site.replace_member(2, 6, 2, 4).await;
+
+        assert_eq!(site.meet_a_restore(1, true, 2 * MOMENT).await, [4, 5, 6]);
+    }
 }
