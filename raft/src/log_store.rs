@@ -182,10 +182,6 @@ impl RaftLogReader<Types> for LogStore {
         start: u64,
         end: u64,
     ) -> Result<Vec<Entry>, io::Error> {
-        // Only a superseded replication stream asks for purged entries; see `end_when_superseded`. An error would stop the leader.
-        if self.log.purged_index() >= Some(start) {
-            return Ok(Vec::new());
-        }
         if self.log.first_index().is_none_or(|first| first > start) {
             return Err(io::Error::other(format!(
                 "the log no longer has entry {start}"

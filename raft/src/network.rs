@@ -8,7 +8,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{self, BoxStream, Stream, StreamExt};
-use mesto_storage::Log;
+use mesto_storage::Engine;
 use openraft::alias::SnapshotOf;
 use openraft::async_runtime::watch::WatchReceiver;
 use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable};
@@ -16,8 +16,8 @@ use openraft::network::{
     Backoff, RPCOption, RaftNetworkFactory, RaftNetworkV2, stream_append_sequential,
 };
 use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, StreamAppendResult,
-    TransferLeaderError, TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendResult, SnapshotResponse, TransferLeaderError,
+    TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -28,7 +28,7 @@ use crate::blocking::Blocking;
 use crate::log_compaction::LogRetention;
 use crate::peer::client::{CallError, Peers};
 use crate::peer::consensus::{
-    Append, AppendAnswer, RequestVote, SnapshotAnswer, SnapshotChunk, TransferAnswer,
+    Append, AppendAnswer, AppendRange, RequestVote, SnapshotAnswer, SnapshotChunk, TransferAnswer,
     TransferLeader, VoteAnswer, WireSnapshotMeta, WireVote,
 };
 use crate::peer::messages::PeerStatus;
@@ -51,12 +51,12 @@ const COMMIT_DELAY: Duration = Duration::from_millis(1);
 pub(crate) type ServerMetrics =
     openraft::alias::WatchReceiverOf<Types, openraft::metrics::RaftServerMetrics<Types>>;
 
-type AppendResult = Result<StreamAppendResult<Types>, RPCError<Types>>;
+type Appended = Result<AppendResult<Types>, RPCError<Types>>;
 
 #[derive(Clone)]
 pub(crate) struct Network {
     pub(crate) peers: Peers,
-    pub(crate) log: Log,
+    pub(crate) engine: Arc<dyn Engine>,
     /// How long an append that carries entries may take. openraft would allow it no more than a heartbeat's interval.
     pub(crate) append_timeout: Duration,
     pub(crate) blocking: Blocking,
@@ -140,6 +140,11 @@ impl Client {
         request: VoteRequest<Types>,
         timeout: Duration,
     ) -> Result<VoteResponse<Types>, RPCError<Types>> {
+        // As the leader, this node would count its own copy of each entry towards the majority.
+        if self.network.engine.is_lost() {
+            return Err(Unreachable::from_string("this node has lost its data directory").into());
+        }
+
         let request = RequestVote::from(request);
         let answer: VoteAnswer = self.ask(Lane::Heartbeat, kind, &request, timeout).await?;
         Ok(answer.into())
@@ -153,12 +158,13 @@ impl RaftNetworkV2<Types> for Client {
         &mut self,
         rpc: AppendEntriesRequest<Types>,
         option: RPCOption,
-    ) -> Result<AppendEntriesResponse<Types>, RPCError<Types>> {
+    ) -> Appended {
         let timeout = if rpc.entries.is_empty() {
             option.hard_ttl()
         } else {
             self.network.append_timeout
         };
+        let sent = AppendRange::of(&rpc);
         let answer: AppendAnswer = self
             .ask(self.lane, Kind::AppendEntries, &Append::from(rpc), timeout)
             .await?;
@@ -170,20 +176,20 @@ impl RaftNetworkV2<Types> for Client {
                 "a member has lost log entries that it had acknowledged, and is sent them again: was its directory put back from a copy?"
             );
         }
-        Ok(answer.into())
+
+        let misfit = || NetworkError::from_string("the answer does not fit the append").into();
+        answer.into_result(sent).ok_or_else(misfit)
     }
 
     fn stream_append<'s, S>(
         &'s mut self,
         input: S,
         option: RPCOption,
-    ) -> BoxFuture<'s, Result<BoxStream<'s, AppendResult>, RPCError<Types>>>
+    ) -> BoxFuture<'s, Result<BoxStream<'s, Appended>, RPCError<Types>>>
     where
         S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin + 'static,
     {
         let wanted = Arc::clone(&self.network.commit_wanted);
-        let log = self.network.log.clone();
-        let input = Box::pin(end_when_superseded(input, move || log.purged_index()));
         let requests = Box::pin(merge_commits(input, wanted));
         stream_append_sequential(self, requests, option)
     }
@@ -263,26 +269,6 @@ impl RaftNetworkV2<Types> for Client {
             .chain(std::iter::repeat(500));
         Some(Backoff::new(pauses_ms.map(Duration::from_millis)))
     }
-}
-
-/// Ends a stream after a request without entries that lies in the purged part of the log.
-///
-/// When a member turns out to have lost entries, openraft begins a new stream and lets the purge pass the old one. The old one runs on
-/// until it has sent everything, which it then never can. Once it ends, openraft takes up the new one.
-fn end_when_superseded<S>(
-    input: S,
-    purged: impl Fn() -> Option<u64> + Send + 'static,
-) -> impl Stream<Item = AppendEntriesRequest<Types>> + Send + 'static
-where
-    S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin + 'static,
-{
-    stream::unfold(Some((input, purged)), |rest| async move {
-        let (mut input, purged) = rest?;
-        let request = input.next().await?;
-        let is_last =
-            request.entries.is_empty() && request.prev_log_id.map(|id| id.index) < purged();
-        Some((request, (!is_last).then_some((input, purged))))
-    })
 }
 
 /// Briefly delays a request that carries only the commit index, because the next entries carry it as well. A client
@@ -464,18 +450,6 @@ mod tests {
             })
             .collect()
             .await
-    }
-
-    #[tokio::test]
-    async fn a_stream_ends_where_the_log_is_purged_beyond_it() {
-        for (entries, prev, expected) in [(0, 4, 1), (0, 5, 3), (1, 4, 3)] {
-            let behind = move || AppendEntriesRequest {
-                prev_log_id: Some(log_id(prev)),
-                ..request(entries, 9)
-            };
-            let requests = end_when_superseded(stream::repeat_with(behind).take(3), || Some(5));
-            assert_eq!(requests.count().await, expected, "{entries} after {prev}");
-        }
     }
 
     #[tokio::test(start_paused = true)]

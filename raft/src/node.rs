@@ -68,7 +68,7 @@ use crate::peer::transport::{Receive, Transport};
 use crate::peer::wire::ClusterKey;
 use crate::read_barrier::Barrier;
 use crate::state_machine::{Progress, Snapshots, StateMachine};
-use crate::types::{Address, Member, NodeId, StorageId, StoredMembership, Types};
+use crate::types::{Address, Member, NodeId, StorageId, StoredMembership, Types, Vote};
 
 /// How long a peer may take to answer what is small.
 const SMALL_TIMEOUT: Duration = Duration::from_millis(500);
@@ -254,6 +254,10 @@ impl Inner {
 
     fn leader(&self) -> Option<NodeId> {
         self.raft.server_metrics().borrow_watched().current_leader
+    }
+
+    fn vote(&self) -> Vote {
+        self.raft.server_metrics().borrow_watched().vote
     }
 
     fn route(&self) -> Route {

@@ -217,15 +217,6 @@ fn the_domain_depends_on_nothing_that_is_not_pure() {
     }
 }
 
-/// Cargo only warns when a patch goes unused, and every node would take 26 MiB more.
-#[test]
-fn openraft_keeps_no_histograms() {
-    let lock: toml::Table = read(Path::new("Cargo.lock")).parse().expect("it is TOML");
-    let packages = lock["package"].as_array().expect("a list").iter();
-    let mut histograms = packages.filter(|it| it["name"].as_str() == Some("base2histogram"));
-    assert!(histograms.all(|it| it.get("source").is_none()));
-}
-
 #[test]
 fn top_level_modules_have_no_import_cycle() {
     for folder in LAYERED {

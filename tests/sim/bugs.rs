@@ -1,8 +1,7 @@
 //! Planted bugs, which show that the checks can fail.
 //!
-//! Each bug is planted from outside, where the simulation hands a node its disk, its application or its replica; only
-//! two are switches in the product, since nothing outside can make a leader restore itself, or the log's writer do
-//! things in another order.
+//! Most bugs are planted from outside, where the simulation hands a node its disk, its network, its application or its replica.
+//! The others are switches in the storage package.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -18,7 +17,7 @@ use mesto_booking::{
     codec,
     command::{Command, DedupKey, Envelope},
 };
-use mesto_raft::{App, Clock, NodeId, Stamp};
+use mesto_raft::{App, Clock, Lane, NodeId, Stamp};
 use mesto_service::replica::{
     ClusterView, Decided, ProposeError, ReadError, Replica, ViewPosition,
 };
@@ -26,7 +25,11 @@ use mesto_storage::{Engine, EngineLayer, MemoryDisk, StorageError, Transaction, 
 
 use crate::clock::WallClock;
 use crate::http::Request;
+use crate::machine::CLUSTER_SECRET;
 use crate::plan::Fault;
+
+/// An append without entries is shorter than this.
+const LONGEST_EMPTY_APPEND_BYTES: usize = 160;
 
 macro_rules! bugs {
     ($($name:ident = $text:literal, $check:literal, $seeds:literal, [$($fault:ident),*], $what:literal;)*) => {
@@ -67,7 +70,7 @@ bugs! {
     FlushSkipped = "flush-skipped", "flushed stays", 20, [PowerCut, PowerCutAll, Crash], "flushes answer without making anything durable";
     AnsweredBeforeFlush = "answered-before-flush", "flushed stays", 40, [PowerCut, PowerCutAll, Crash], "the log answers before it flushes";
     VoteForgotten = "vote-forgotten", "flushed stays", 20, [Crash, CrashAll, PowerCut, PartitionLeader], "a vote is never written to the disk";
-    LeaderRestore = "leader-restore", "logs match", 300, [PowerCut, PowerCutAll, SlowLink, Hold, PartitionOneWay], "a restarted leader goes on leading its term";
+    EntryChanged = "entry-changed", "logs match", 10, [Crash], "node 2 receives other bytes than the leader has appended";
     PurgeTooFar = "purge-too-far", "runs until it is stopped", 40, [Crash, CrashAll, PowerCut, LongOutage], "a purge of the log removes one chunk more than it may";
     SnapshotWithoutSessions = "snapshot-without-sessions", "runs until it is stopped", 40, [LongOutage, Crash, PowerCut, PartitionMinority], "an image of the state leaves the sessions out";
     DedupForgotten = "dedup-forgotten", "accounts", 20, [Loss, Crash, PartitionLeader, PauseLeader], "a command that comes again is decided again";
@@ -111,6 +114,23 @@ impl Bug {
             Self::VoteForgotten | Self::PurgeTooFar => Arc::new(BadEngine { engine, bug: self }),
             _ => engine,
         }
+    }
+
+    /// Plants it in a frame that is on its way to `address`.
+    pub(crate) fn frame(self, lane: Lane, address: &str, frame: Bytes) -> Bytes {
+        let has_command = lane == Lane::Log && frame.len() > LONGEST_EMPTY_APPEND_BYTES;
+        if self != Self::EntryChanged || !has_command || !address.starts_with("node-2:") {
+            return frame;
+        }
+
+        // Only the commit index follows the last command.
+        let mut payload = frame[blake3::OUT_LEN..].to_vec();
+        let in_last_command = payload.len() - 16;
+        payload[in_last_command] ^= 1;
+
+        let key = blake3::derive_key("mesto 2026 peer frames", CLUSTER_SECRET);
+        let mac = blake3::keyed_hash(&key, &payload);
+        [mac.as_bytes(), &payload[..]].concat().into()
     }
 
     /// Plants it in the application.

@@ -308,6 +308,7 @@ impl Machine {
                 net: Arc::clone(&self.site.net),
                 calls: Arc::clone(&life.calls),
                 shared: Arc::clone(&self.site.shared),
+                bug: *bug,
             }),
             key: ClusterKey::from_secret(CLUSTER_SECRET),
             configured: (1..=self.site.initial_nodes)
@@ -335,7 +336,6 @@ impl Machine {
                 },
                 simulated_sync_ms: tuning.sync_ms,
                 simulated_sync_delay_ms: Arc::clone(&self.sync_delay_ms),
-                planted_bug_leader_restore: *bug == Some(Bug::LeaderRestore),
                 ..Tuning::default()
             },
         };

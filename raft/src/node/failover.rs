@@ -123,8 +123,7 @@ impl Inner {
     /// Records that a leader has sent a heartbeat or entries, unless it must be refused.
     pub(super) fn admit_leader(&self, leader: NodeId, vote: Vote) -> Result<(), Refusal> {
         // A replaced leader says nothing about the present one. Consensus tells it of the later term.
-        let own_vote = self.raft.server_metrics().borrow_watched().vote;
-        if vote.leader_id.term < own_vote.leader_id.term {
+        if vote.leader_id.term < self.vote().leader_id.term {
             return Ok(());
         }
 

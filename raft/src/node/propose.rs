@@ -11,6 +11,7 @@ use bytes::Bytes;
 use futures_util::StreamExt;
 use openraft::async_runtime::watch::WatchReceiver;
 use openraft::errors::ClientWriteError;
+use openraft::raft::WriteOption;
 use tokio::time::Instant;
 
 use super::errors::ProposeError;
@@ -192,9 +193,11 @@ pub(super) async fn write_batch(inner: Arc<Inner>, batch: Vec<Submission>) {
     };
     let commands: Vec<_> = batch.iter().map(stamped).collect();
     let began = Instant::now();
-    let mut answers = match inner.raft.client_write_many(commands).await {
-        Ok(answers) => answers,
-        Err(_) => return answer_all(batch, &Outcome::Unknown),
+    let written = inner
+        .raft
+        .client_write_many(commands, WriteOption::default());
+    let Ok(mut answers) = written.await else {
+        return answer_all(batch, &Outcome::Unknown);
     };
     let mut waiting = batch.into_iter();
     while let Some(submission) = waiting.next() {

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use mesto_storage::SnapshotWriter;
 use mesto_storage::snapshot::SnapshotRestore;
-use openraft::raft::{AppendEntriesRequest, VoteRequest};
+use openraft::raft::AppendEntriesRequest;
 use openraft::storage::Snapshot;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -159,7 +159,7 @@ impl Receiver {
                 reply(raft.append_entries(rpc).await.map(AppendAnswer::from))
             }
             Kind::Vote | Kind::PreVote => {
-                let rpc = VoteRequest::from(read::<RequestVote>(body)?);
+                let rpc = read::<RequestVote>(body)?.into_request(node.vote());
                 if !node.candidate_fits(from, rpc.last_log_id) {
                     Err(Refusal::Diverged)
                 } else if kind == Kind::Vote {

@@ -92,7 +92,7 @@ impl Node {
         let superseded = load_superseded(&log).map_err(std::io::Error::from)?;
         let network = Network {
             peers: peers.clone(),
-            log: log.clone(),
+            engine: Arc::clone(&parts.engine),
             append_timeout,
             blocking: parts.blocking,
             commit_wanted: Arc::clone(&commit_wanted),

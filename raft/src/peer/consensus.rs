@@ -5,7 +5,7 @@
 
 use bytes::Bytes;
 use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, TransferLeaderError, TransferLeaderRequest,
+    AppendEntriesRequest, AppendError, AppendResult, TransferLeaderError, TransferLeaderRequest,
     VoteRequest, VoteResponse,
 };
 use serde::de::Error as _;
@@ -117,33 +117,57 @@ impl From<Append> for AppendEntriesRequest<Types> {
 #[derive(Serialize, Deserialize)]
 pub(crate) enum AppendAnswer {
     Success,
-    /// Only the entries up to this one were stored.
+    /// Only the entries up to this one were stored. No release sends it.
     PartialSuccess(Option<StoredLogId>),
     /// The follower's log lacks the entry before the first.
     Conflict,
     HigherVote(WireVote),
 }
 
-impl From<AppendEntriesResponse<Types>> for AppendAnswer {
-    fn from(response: AppendEntriesResponse<Types>) -> Self {
-        match response {
-            AppendEntriesResponse::Success => Self::Success,
-            AppendEntriesResponse::PartialSuccess(last) => {
-                Self::PartialSuccess(last.map(StoredLogId::from))
-            }
-            AppendEntriesResponse::Conflict => Self::Conflict,
-            AppendEntriesResponse::HigherVote(vote) => Self::HigherVote(WireVote(vote)),
+impl From<AppendResult<Types>> for AppendAnswer {
+    fn from(result: AppendResult<Types>) -> Self {
+        match result {
+            Ok(_) => Self::Success,
+            Err(AppendError::Conflict { .. }) => Self::Conflict,
+            Err(AppendError::HigherVote(vote)) => Self::HigherVote(WireVote(vote)),
         }
     }
 }
 
-impl From<AppendAnswer> for AppendEntriesResponse<Types> {
-    fn from(answer: AppendAnswer) -> Self {
-        match answer {
-            AppendAnswer::Success => Self::Success,
-            AppendAnswer::PartialSuccess(last) => Self::PartialSuccess(last.map(LogId::from)),
-            AppendAnswer::Conflict => Self::Conflict,
-            AppendAnswer::HigherVote(WireVote(vote)) => Self::HigherVote(vote),
+/// The log ids that an append's answer refers to.
+#[derive(Clone, Copy)]
+pub(crate) struct AppendRange {
+    /// The entry before the first.
+    pub(crate) prev: Option<LogId>,
+    /// The last entry, or `prev` if there is none.
+    pub(crate) last: Option<LogId>,
+}
+
+impl AppendRange {
+    pub(crate) fn of(request: &AppendEntriesRequest<Types>) -> Self {
+        let last_entry = request.entries.last().map(|entry| entry.log_id);
+        Self {
+            prev: request.prev_log_id,
+            last: last_entry.or(request.prev_log_id),
+        }
+    }
+}
+
+impl AppendAnswer {
+    /// Returns `None` if no follower could give this answer to a request with that range.
+    pub(crate) fn into_result(self, sent: AppendRange) -> Option<AppendResult<Types>> {
+        match self {
+            Self::Success => Some(Ok(sent.last)),
+            Self::PartialSuccess(stored) => {
+                let stored = stored.map(LogId::from);
+                let was_sent = (sent.prev..=sent.last).contains(&stored);
+                was_sent.then_some(Ok(stored))
+            }
+            Self::Conflict => Some(Err(AppendError::Conflict {
+                log_id: sent.prev?,
+                hint: None,
+            })),
+            Self::HigherVote(WireVote(vote)) => Some(Err(AppendError::HigherVote(vote))),
         }
     }
 }
@@ -162,17 +186,21 @@ impl From<VoteRequest<Types>> for RequestVote {
         Self {
             vote: WireVote(request.vote),
             last_log_id: request.last_log_id.map(StoredLogId::from),
-            is_transfer: request.leadership_transfer,
+            is_transfer: request.leadership_transfer_from.is_some(),
         }
     }
 }
 
-impl From<RequestVote> for VoteRequest<Types> {
-    fn from(request: RequestVote) -> Self {
-        Self {
-            vote: request.vote.0,
-            last_log_id: request.last_log_id.map(LogId::from),
-            leadership_transfer: request.is_transfer,
+impl RequestVote {
+    /// Converts the request for a voter whose own vote is `own_vote`.
+    ///
+    /// openraft overrides only the lease of the leader that has handed over, and the message does not name that leader. No read
+    /// relies on a lease, so a transfer overrides whichever one the voter holds.
+    pub(crate) fn into_request(self, own_vote: Vote) -> VoteRequest<Types> {
+        VoteRequest {
+            vote: self.vote.0,
+            last_log_id: self.last_log_id.map(LogId::from),
+            leadership_transfer_from: self.is_transfer.then_some(own_vote),
         }
     }
 }

@@ -136,12 +136,14 @@ async fn leaders_do_not_take_turns_where_every_link_delays_large_messages() {
     cluster.network.large_frames_ms.store(600, Ordering::SeqCst);
 
     for round in 0..15 {
-        let command = format!("desk={round}{}", "x".repeat(64 << 10));
+        // The register ignores it, since a value of this size would not fit into the state.
+        let command = " ".repeat(64 << 10);
         let node = &cluster.nodes[&(1 + round % 3)];
         // Most are not decided in this time, and keep the links busy.
         let proposal = node.propose(command.into(), Duration::from_secs(1), "test");
         let _ = proposal.await;
     }
+    assert!(cluster.nodes.values().all(|node| node.vitals().running));
     assert!(term(&cluster) <= first_term + 1);
     assert!((1..=3).all(|id| has_network_problem(&cluster, id)));
 }

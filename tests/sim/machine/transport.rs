@@ -11,6 +11,7 @@ use mesto_raft::{Lane, NoAnnouncement, Transport, TransportError};
 use parking_lot::Mutex;
 use tokio::sync::oneshot;
 
+use crate::bugs::Bug;
 use crate::net::{Host, Net, Payload};
 use crate::shared::Shared;
 
@@ -21,6 +22,7 @@ pub(super) struct SimTransport {
     pub(super) net: Arc<Net>,
     pub(super) calls: Calls,
     pub(super) shared: Arc<Shared>,
+    pub(super) bug: Option<Bug>,
 }
 
 /// Forgets a call that nobody waits for any more.
@@ -74,6 +76,10 @@ impl Transport for SimTransport {
         frame: Bytes,
         timeout: Duration,
     ) -> BoxFuture<'a, Result<Bytes, TransportError>> {
+        let frame = match self.bug {
+            Some(bug) => bug.frame(lane, address, frame),
+            None => frame,
+        };
         let payload = move |call| Payload::Call { call, lane, frame };
         self.exchange(address, payload, timeout).boxed()
     }

@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use openraft::raft::{
-    AppendEntriesRequest, AppendEntriesResponse, TransferLeaderError, TransferLeaderRequest,
-    VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendError, TransferLeaderError, TransferLeaderRequest, VoteRequest,
+    VoteResponse,
 };
 use openraft::{EntryPayload, Membership};
 
@@ -11,7 +11,7 @@ use super::{Golden, LOG_ID, disk, member};
 use crate::admissions::{Change, Role, Token};
 use crate::codec;
 use crate::peer::consensus::{
-    Append, AppendAnswer, RequestVote, SnapshotAnswer, SnapshotChunk, TransferAnswer,
+    Append, AppendAnswer, AppendRange, RequestVote, SnapshotAnswer, SnapshotChunk, TransferAnswer,
     TransferLeader, TransferRefusal, VoteAnswer, WireEntry, WireSnapshotMeta, WireVote,
 };
 use crate::peer::messages::Witness;
@@ -76,13 +76,25 @@ pub(super) fn append_entries(golden: &mut Golden) {
     golden.pin("request", &request(batch));
     golden.pin_variants("admission", &admissions());
 
+    let range = AppendRange {
+        prev: Some(log_id(70_000)),
+        last: Some(log_id(70_002)),
+    };
+    let answer = |result| {
+        let received = AppendAnswer::from(Clone::clone(&result)).into_result(range);
+        assert_eq!(received.as_ref(), Some(&result));
+        AppendAnswer::from(result)
+    };
     let answers = [
-        AppendEntriesResponse::<Types>::Success,
-        AppendEntriesResponse::PartialSuccess(Some(log_id(70_001))),
-        AppendEntriesResponse::Conflict,
-        AppendEntriesResponse::HigherVote(candidate()),
+        answer(Ok(range.last)),
+        AppendAnswer::PartialSuccess(Some(log_id(70_001).into())),
+        answer(Err(AppendError::Conflict {
+            log_id: log_id(70_000),
+            hint: None,
+        })),
+        answer(Err(AppendError::HigherVote(candidate()))),
     ];
-    golden.pin_variants("answer", &answers.map(sent::<AppendAnswer, _>));
+    golden.pin_variants("answer", &answers);
     golden.pin("answer_nothing_stored", &AppendAnswer::PartialSuccess(None));
 }
 
@@ -142,12 +154,13 @@ fn admissions() -> Vec<Change> {
 }
 
 pub(super) fn vote(golden: &mut Golden) {
-    let request = |last_log_id, leadership_transfer| {
-        sent::<RequestVote, _>(VoteRequest::<Types> {
+    let request = |last_log_id, is_transfer: bool| {
+        let sent = RequestVote::from(VoteRequest::<Types> {
             vote: candidate(),
             last_log_id,
-            leadership_transfer,
-        })
+            leadership_transfer_from: is_transfer.then(leader),
+        });
+        RequestVote::from(sent.into_request(leader()))
     };
     golden.pin("request", &request(Some(log_id(70_000)), false));
     golden.pin("request_in_transfer", &request(Some(log_id(70_000)), true));
