@@ -7,9 +7,11 @@ updates:
     # Their stored bytes or their behaviour under faults are checked by hand before an update.
     ignore:
       - dependency-name: bincode
-      - dependency-name: openraft
       - dependency-name: sled
     groups:
+      # Its four crates are pinned to one version. Run `scripts/simulate --bugs` and `scripts/upgrade` before an update.
+      openraft:
+        patterns: ["openraft*"]
       compatible:
         update-types: [minor, patch]
   - package-ecosystem: npm

@@ -21,7 +21,7 @@ jobs:
       image: rust:1.95-bookworm
       options: --privileged --init --volume /dev:/dev
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
           persist-credentials: false

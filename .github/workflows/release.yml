@@ -17,7 +17,7 @@ jobs:
     # The binary needs a C library at least as new as the one that it was built with.
     container: rust:1.95-bookworm
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -26,7 +26,7 @@ jobs:
       - run: MESTO_BIN=$PWD/target/dist/mesto scripts/smoke
       - name: Check that the tag names the version
         run: test "v$(target/dist/mesto --version | cut -d' ' -f2)" = "$GITHUB_REF_NAME"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.runner }}
           path: packages
@@ -46,10 +46,10 @@ jobs:
       contents: read
       packages: write
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: ${{ matrix.runner }}
           path: packages
@@ -85,7 +85,7 @@ jobs:
           docker buildx imagetools create --tag "$image" "$image-amd64" "$image-arm64"
         env:
           GH_TOKEN: ${{ github.token }}
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           merge-multiple: true
       - run: sha256sum -- *.deb *.tar.gz >SHA256SUMS
