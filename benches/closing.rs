@@ -108,7 +108,10 @@ async fn run(members: usize) {
         .expect("a time")
         .parse()
         .expect("a time");
-    let today = now.to_zoned(TimeZone::UTC).start_of_day().expect("a time");
+    let today = now
+        .to_zoned_datetime(TimeZone::UTC)
+        .start_of_day()
+        .expect("a time");
     let first_of = |ago: i64| (today.first_of_month().expect("a date") - ago.months()).timestamp();
     for ago in (1..=MONTHS).rev() {
         fill_month(&cluster, &desks, members, first_of(ago)).await;

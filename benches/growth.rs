@@ -75,7 +75,7 @@ impl Clients {
                 desks.push(cell.desk);
             }
         }
-        let today = jiff::Zoned::now().with_time_zone(jiff::tz::TimeZone::UTC);
+        let today = jiff::ZonedDateTime::now().with_time_zone(jiff::tz::TimeZone::UTC);
         Self {
             people,
             desks,

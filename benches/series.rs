@@ -47,7 +47,7 @@ async fn main() {
     };
     call(1, Method::PUT, "/admin/spaces/house", OPERATOR, &space).await;
     let (anna, leader) = (cluster.person("anna").await.token, cluster.leader().await);
-    let first = Timestamp::now().to_zoned(TimeZone::UTC).date() + 1.day();
+    let first = Timestamp::now().to_zoned_datetime(TimeZone::UTC).date() + 1.day();
     let series = json!({"desk": rooms[0], "starts_at": format!("{first}T09:00:00Z"), "rrule": "FREQ=WEEKLY;COUNT=52", "attendees": people(0)});
     let series = call(leader, Method::POST, "/bookings/series", &anna, &series).await;
     let path = format!("/bookings/series/{}", series["id"].as_str().expect("an id"));

@@ -236,11 +236,11 @@ pub(crate) async fn metric(cluster: &Cluster, node: u64, name: &str) -> Option<f
 pub(crate) fn grid(desks: &[Id], number: u64) -> anyhow::Result<Grid> {
     let days = i64::try_from(number)? + 2;
     let today = jiff::Timestamp::now()
-        .to_zoned(jiff::tz::TimeZone::UTC)
+        .to_zoned_datetime(jiff::tz::TimeZone::UTC)
         .date();
     let date = today.checked_add(jiff::Span::new().days(days))?;
     let midnight = date
-        .to_zoned(jiff::tz::TimeZone::UTC)?
+        .to_zoned_datetime(jiff::tz::TimeZone::UTC)?
         .timestamp()
         .as_second();
     let first = u64::try_from(midnight / 3_600)?;

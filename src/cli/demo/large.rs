@@ -3,7 +3,7 @@
 //! Nobody can sign in as one of its members: they have no password, or a random one that is not kept.
 
 use anyhow::Context as _;
-use jiff::{Timestamp, Zoned, civil::Date};
+use jiff::{Timestamp, ZonedDateTime, civil::Date};
 use mesto_service::clock::{Clock as _, SystemClock};
 use serde_json::{Value, json};
 
@@ -192,7 +192,7 @@ async fn add_displays(client: &Client, room_id: &str) -> Result<(), ClientError>
 ///
 /// Its date is that of the small example. Plans and teams hold from the latest month that has begun in any space, so a space that is
 /// still in the month before would show no used hours.
-fn late_morning(now: Timestamp) -> anyhow::Result<Zoned> {
+fn late_morning(now: Timestamp) -> anyhow::Result<ZonedDateTime> {
     let today = now.in_tz(super::TIME_ZONE)?.date();
     let zones = TIME_ZONES.iter().filter_map(|name| now.in_tz(name).ok());
     zones
@@ -201,7 +201,7 @@ fn late_morning(now: Timestamp) -> anyhow::Result<Zoned> {
         .context("no time zone is known")
 }
 
-fn space(now: &Zoned, scale: usize) -> Value {
+fn space(now: &ZonedDateTime, scale: usize) -> Value {
     let days = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
     let hours: serde_json::Map<_, _> = days
         .into_iter()
@@ -327,7 +327,7 @@ async fn register(client: &Client, member: &Member) -> Result<Option<Client>, Cl
 }
 
 /// Checks in most of those whose booking has started. The others are late.
-async fn check_in(client: &Client, now: &Zoned) -> Result<(), ClientError> {
+async fn check_in(client: &Client, now: &ZonedDateTime) -> Result<(), ClientError> {
     let Some(admin) = sign_in(client, ADMIN).await? else {
         return Ok(());
     };

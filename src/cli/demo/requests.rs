@@ -2,7 +2,7 @@
 //!
 //! A refused request is left out, because a cluster that is in use may have settings or bookings that forbid it.
 
-use jiff::{ToSpan, Zoned};
+use jiff::{ToSpan, ZonedDateTime};
 use serde_json::{Value, json};
 
 use super::{
@@ -55,7 +55,7 @@ pub(super) fn rules() -> Value {
 /// The room that needs approval, and the present in its time zone.
 pub(super) struct Boardroom<'a> {
     pub(super) id: &'a str,
-    pub(super) now: &'a Zoned,
+    pub(super) now: &'a ZonedDateTime,
 }
 
 impl Boardroom<'_> {
@@ -64,7 +64,7 @@ impl Boardroom<'_> {
         let at = |hour| {
             let time = date
                 .at(hour, 0, 0, 0)
-                .to_zoned(self.now.time_zone().clone());
+                .to_zoned_datetime(self.now.time_zone().clone());
             time.map(|it| it.timestamp().to_string())
         };
         Ok(json!({

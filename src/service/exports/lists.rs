@@ -3,7 +3,7 @@
 use mesto_booking::meetings::question::{Answer, AnswerValue};
 use std::collections::BTreeMap;
 
-use jiff::{Timestamp, Zoned, civil::Date, tz::TimeZone};
+use jiff::{Timestamp, ZonedDateTime, civil::Date, tz::TimeZone};
 use mesto_booking::{
     Instant,
     accounts::account::{Role, User, UserStatus},
@@ -355,18 +355,18 @@ fn optional_cells(details: &BookingDetails) -> [String; 3] {
 
 fn midnight(day: Date, zone: &TimeZone) -> Option<Instant> {
     let ms = day
-        .to_zoned(zone.clone())
+        .to_zoned_datetime(zone.clone())
         .ok()?
         .timestamp()
         .as_millisecond();
     Some(Instant::from_ms(ms.try_into().unwrap_or(0)))
 }
 
-fn zoned(at: Instant, zone: &TimeZone) -> Zoned {
+fn zoned(at: Instant, zone: &TimeZone) -> ZonedDateTime {
     let ms = i64::try_from(at.as_ms()).unwrap_or(i64::MAX);
     Timestamp::from_millisecond(ms)
         .unwrap_or(Timestamp::MAX)
-        .to_zoned(zone.clone())
+        .to_zoned_datetime(zone.clone())
 }
 
 pub(super) fn usage(sheet: &mut Sheet, usage: &Usage) -> Result<(), Failure> {

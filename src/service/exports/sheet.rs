@@ -1,6 +1,6 @@
 //! A table that is written row by row as CSV or XLSX.
 
-use jiff::{Zoned, civil};
+use jiff::{ZonedDateTime, civil};
 use rust_xlsxwriter::{ExcelDateTime, Workbook, XlsxError};
 
 use super::{
@@ -17,7 +17,7 @@ pub(super) enum Cell<'a> {
     /// A number with up to two decimals.
     Hundredths(Option<i64>),
     /// Shown in its local time.
-    Time(&'a Zoned),
+    Time(&'a ZonedDateTime),
 }
 
 /// A column's header, and its width in characters.
@@ -163,13 +163,13 @@ impl Xlsx {
 }
 
 /// Whether the clocks show this time twice, so that only an offset tells which is meant.
-fn is_repeated(at: &Zoned) -> bool {
+fn is_repeated(at: &ZonedDateTime) -> bool {
     at.time_zone()
         .to_ambiguous_timestamp(at.datetime())
         .is_ambiguous()
 }
 
-fn time_text(at: &Zoned) -> String {
+fn time_text(at: &ZonedDateTime) -> String {
     let format = if is_repeated(at) {
         "%Y-%m-%d %H:%M%:z"
     } else {

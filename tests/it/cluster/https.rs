@@ -107,7 +107,7 @@ fn new_key() -> KeyPair {
 /// The year that is `years` after the one in which this run began.
 fn year_after(years: i32) -> i32 {
     static BEGAN: LazyLock<Timestamp> = LazyLock::new(Timestamp::now);
-    i32::from(BEGAN.to_zoned(TimeZone::UTC).year()) + years
+    i32::from(BEGAN.to_zoned_datetime(TimeZone::UTC).year()) + years
 }
 
 fn start_of(year: i32) -> i64 {

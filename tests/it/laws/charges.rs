@@ -171,10 +171,15 @@ fn parts(world: &World, all: &[Booking], user: UserId) -> Parts {
     let own = charged_to(world, all, user);
     for (booking, interval) in charged_time(&own) {
         let zone = terms::zone_of(world, booking);
-        let [starts, ends] =
-            [interval.starts(), interval.ends()].map(|it| timestamp(it).to_zoned(zone.clone()));
-        let midnight =
-            |date: Date| instant(date.to_zoned(zone.clone()).expect("a day").timestamp());
+        let [starts, ends] = [interval.starts(), interval.ends()]
+            .map(|it| timestamp(it).to_zoned_datetime(zone.clone()));
+        let midnight = |date: Date| {
+            instant(
+                date.to_zoned_datetime(zone.clone())
+                    .expect("a day")
+                    .timestamp(),
+            )
+        };
         for date in starts
             .date()
             .series(1.day())

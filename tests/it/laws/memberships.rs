@@ -188,7 +188,7 @@ pub(super) async fn give_or_remove_pass(world: &mut World) -> Checked {
 }
 
 fn midnight_after(world: &World, date: Date) -> Instant {
-    let next = (date + 1.day()).to_zoned(world.time_zone());
+    let next = (date + 1.day()).to_zoned_datetime(world.time_zone());
     instant(next.expect("a day").timestamp())
 }
 

@@ -38,7 +38,10 @@ pub(super) struct History {
 }
 
 pub(super) fn month_in(zone: TimeZone, at: Instant) -> Month {
-    let month = timestamp(at).to_zoned(zone).strftime("%Y-%m").to_string();
+    let month = timestamp(at)
+        .to_zoned_datetime(zone)
+        .strftime("%Y-%m")
+        .to_string();
     month.parse().expect("a month")
 }
 
@@ -85,7 +88,7 @@ pub(super) fn follow(world: &mut World) {
     }
     for booking in world.bookings() {
         let (starts, present) = (booking.interval.starts(), present_zone(world, &booking));
-        let local = timestamp(starts).to_zoned(present.clone());
+        let local = timestamp(starts).to_zoned_datetime(present.clone());
         let is_placed_again = i32::from(booking.local.minute)
             == i32::from(local.hour()) * 60 + i32::from(local.minute());
         let former = history.zones.get(&booking.id);

@@ -14,7 +14,13 @@ use super::{
 };
 
 fn month_in(first: Date, zone: &TimeZone) -> Interval {
-    let midnight = |date: Date| instant(date.to_zoned(zone.clone()).expect("a day").timestamp());
+    let midnight = |date: Date| {
+        instant(
+            date.to_zoned_datetime(zone.clone())
+                .expect("a day")
+                .timestamp(),
+        )
+    };
     Interval::new(midnight(first), midnight(first + 1.month())).expect("in order")
 }
 

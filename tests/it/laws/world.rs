@@ -254,7 +254,7 @@ impl World {
     }
 
     pub(super) fn date_of(&self, at: Instant) -> Date {
-        timestamp(at).to_zoned(self.time_zone()).date()
+        timestamp(at).to_zoned_datetime(self.time_zone()).date()
     }
 
     pub(super) fn user(&self, name: &str) -> User {
@@ -315,7 +315,11 @@ impl World {
         );
         let at = |hour: u64| {
             let time = date.at(hour.try_into().expect("an hour"), 0, 0, 0);
-            instant(time.to_zoned(self.time_zone()).expect("a time").timestamp())
+            instant(
+                time.to_zoned_datetime(self.time_zone())
+                    .expect("a time")
+                    .timestamp(),
+            )
         };
         let running = self.now().minus_ms(self.now().as_ms() % HOUR_MS);
         let (starts, hours) = match kind {

@@ -201,7 +201,7 @@ impl Cluster {
         #[expect(clippy::disallowed_methods, reason = "real nodes keep real time")]
         static BEGAN: LazyLock<jiff::Timestamp> = LazyLock::new(jiff::Timestamp::now);
         let moment = *BEGAN + jiff::SignedDuration::from_hours(6 + 24 * (days + 1));
-        let date = moment.to_zoned(jiff::tz::TimeZone::UTC).date();
+        let date = moment.to_zoned_datetime(jiff::tz::TimeZone::UTC).date();
         let path = format!("/spaces/{slug}/availability?date={date}");
         let day = self.get(self.running()[0], &path, token).await;
         assert_eq!(day.status, 200, "{day:?}");

@@ -35,7 +35,7 @@ const ZONES: [(&str, i16); 11] = [
 
 /// The local dates on which the last minute before a clock change of that year lies.
 fn changes(zone: &TimeZone, year: i16) -> Vec<Date> {
-    let new_year = Date::new(year, 1, 2).and_then(|date| date.to_zoned(zone.clone()));
+    let new_year = Date::new(year, 1, 2).and_then(|date| date.to_zoned_datetime(zone.clone()));
     let changes = zone.following(new_year.expect("a date").timestamp());
     let dates = changes.map(|change| zone.to_datetime(change.timestamp() - 1.minute()).date());
     let dates: Vec<Date> = dates.take_while(|date| date.year() == year).collect();

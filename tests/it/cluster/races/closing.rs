@@ -69,7 +69,7 @@ async fn a_waiver_and_an_import_that_race_with_closing_are_each_counted_once() {
         .take();
     let now: Timestamp = created.as_str().expect("a time").parse().expect("a time");
     let first_of = |round: i64| {
-        (now.to_zoned(TimeZone::UTC)
+        (now.to_zoned_datetime(TimeZone::UTC)
             .first_of_month()
             .expect("a date")
             .start_of_day()

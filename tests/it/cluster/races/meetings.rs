@@ -237,7 +237,7 @@ async fn approving_and_expiry_have_one_winner() {
     // The space opens at a whole minute, in a time zone where that is about noon.
     let start =
         Timestamp::from_second(Timestamp::now().as_second() / 60 * 60 + 180).expect("a time");
-    let utc = start.to_zoned(jiff::tz::TimeZone::UTC);
+    let utc = start.to_zoned_datetime(jiff::tz::TimeZone::UTC);
     let hours = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"].map(|day| {
         (
             day.to_owned(),

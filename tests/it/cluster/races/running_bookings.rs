@@ -14,7 +14,10 @@ const ROUNDS: usize = 9;
 /// midnights from today's on.
 pub(super) async fn slots_of_a_day(cluster: &Cluster) -> [String; 3] {
     let now = Timestamp::now();
-    let zone = format!("Etc/GMT{:+}", now.to_zoned(TimeZone::UTC).hour() - 12);
+    let zone = format!(
+        "Etc/GMT{:+}",
+        now.to_zoned_datetime(TimeZone::UTC).hour() - 12
+    );
     let rules = json!({"book_running_slot": true});
     let change = json!({"time_zone": zone, "slot_minutes": 1440, "rules": rules});
     let path = "/admin/spaces/house";

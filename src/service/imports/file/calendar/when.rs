@@ -1,7 +1,7 @@
 //! The dates and times of a calendar's properties.
 
 use jiff::{
-    Span, Timestamp, Zoned,
+    Span, Timestamp, ZonedDateTime,
     civil::{Date, DateTime, Time},
     tz::TimeZone,
 };
@@ -56,9 +56,11 @@ impl When {
     }
 
     /// A time without a zone is taken to be in `default`, or else in UTC, where every day has 24 hours.
-    pub(super) fn zoned(&self, default: Option<&TimeZone>) -> Option<Zoned> {
+    pub(super) fn zoned(&self, default: Option<&TimeZone>) -> Option<ZonedDateTime> {
         let zone = self.zone.as_ref().or(default).cloned();
-        self.local.to_zoned(zone.unwrap_or(TimeZone::UTC)).ok()
+        self.local
+            .to_zoned_datetime(zone.unwrap_or(TimeZone::UTC))
+            .ok()
     }
 
     pub(super) fn timestamp(&self) -> Option<Timestamp> {
