@@ -1,19 +1,20 @@
 //! Group commit: commands that arrive while others are on their way travel together.
 //!
 //! A batcher takes the commands in its queue, up to a bound in count and bytes, and sends them as one batch: on the
-//! leader into the log, on any other node to the leader. At most a few batches are in flight at once; commands that
-//! arrive meanwhile accumulate. There is no timer, so a lone command is never delayed.
+//! leader into the log, on any other node to the leader. Commands accumulate while the
+//! [window](crate::window) is full.
 //!
 //! A command that nobody waits for any more is dropped before it is sent, and its proposer may then conclude that it
 //! was not applied; see [`Ticket::withdraw`].
 
-use std::future::Future;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
 
-use tokio::sync::{Semaphore, mpsc, oneshot};
+use tokio::sync::{mpsc, oneshot};
 
 use crate::peer::messages::{Outcome, TracedCommand};
+use crate::window::{self, Load};
 
 pub(crate) const MAX_BATCH_COMMANDS: usize = 512;
 /// The most bytes in one batch, unless a single command is longer.
@@ -22,9 +23,9 @@ pub(crate) const MAX_BATCH_BYTES: usize = 1 << 20;
 /// When a batch may follow those that are on their way.
 #[derive(Clone, Copy)]
 pub(crate) struct Pipelining {
-    /// The most batches on their way at once.
-    in_flight: usize,
-    /// After a batch of this many commands, no other batch is sent until it completes.
+    /// The slots of the window on loopback.
+    base_slots: usize,
+    /// A batch of this many commands takes all of those slots, and a smaller one takes one.
     large_batch: Option<usize>,
 }
 
@@ -32,14 +33,25 @@ impl Pipelining {
     /// Into the log. Overlapping hides the time of a slow disk while there are few commands. With many it only splits them over
     /// more syncs: 40 % more with 256 clients, at no higher rate.
     pub(crate) const LOG: Self = Self {
-        in_flight: 3,
+        base_slots: 3,
         large_batch: Some(32),
     };
     /// For forwarding to the leader, which batches the commands again.
     pub(crate) const FORWARD: Self = Self {
-        in_flight: 3,
+        base_slots: 3,
         large_batch: None,
     };
+
+    fn load_of(self, batch: &[Submission]) -> Load {
+        let is_large = self.large_batch.is_some_and(|large| batch.len() >= large);
+        let sizes = batch
+            .iter()
+            .map(|submission| submission.command.bytes.len());
+        Load {
+            slots: if is_large { self.base_slots } else { 1 },
+            bytes: sizes.sum(),
+        }
+    }
 }
 
 pub(crate) struct Submission {
@@ -97,43 +109,26 @@ impl Queue {
     }
 }
 
-/// Makes a queue of at most `capacity` commands whose batches go to `send` at this `pipelining`. The batcher
-/// ends when every [`Queue`] is gone.
-pub(crate) fn batcher<F, Fut>(
+/// Makes a queue of at most `capacity` commands, and the task that passes its batches to `send` until every [`Queue`] is gone.
+/// `network_time` tells how long a batch spends on the network.
+pub(crate) fn batcher<Sent: Future<Output = ()>>(
     capacity: usize,
     pipelining: Pipelining,
-    send: F,
-) -> (Queue, impl Future<Output = ()>)
-where
-    F: Fn(Vec<Submission>) -> Fut + Send + 'static,
-    Fut: Future<Output = ()> + Send + 'static,
-{
-    let (sender, mut receiver) = mpsc::channel::<Submission>(capacity);
-    let run = async move {
-        let permits = Arc::new(Semaphore::new(pipelining.in_flight));
-        while let Some(first) = receiver.recv().await {
-            // While the permit is waited for, more commands gather behind the first.
-            let Ok(permit) = Arc::clone(&permits).acquire_owned().await else {
-                return;
-            };
-            let batch = gather(first, &mut receiver);
-            if batch.is_empty() {
-                continue;
-            }
-            let is_large = pipelining
-                .large_batch
-                .is_some_and(|large_batch| batch.len() >= large_batch);
-            let sending = send(batch);
-            let sent = tokio::spawn(async move {
-                sending.await;
-                drop(permit);
-            });
-            if is_large {
-                // However it ends, its proposers hear of it through their tickets.
-                let _ = sent.await;
-            }
+    network_time: impl Fn() -> Duration,
+    send: impl Fn(Vec<Submission>) -> Sent,
+) -> (Queue, impl Future<Output = ()>) {
+    let (sender, receiver) = mpsc::channel(capacity);
+
+    let slots = move || window::slots(pipelining.base_slots, network_time());
+    let start = move |first, waiting: &mut mpsc::Receiver<Submission>| {
+        let batch = gather(first, waiting);
+        if batch.is_empty() {
+            return None;
         }
+        Some((pipelining.load_of(&batch), send(batch)))
     };
+
+    let run = window::send_in_batches(receiver, slots, start);
     (Queue { sender }, run)
 }
 
@@ -159,6 +154,8 @@ mod tests {
 
     use std::sync::Mutex;
 
+    use tokio::sync::Semaphore;
+
     use super::*;
 
     fn traced(bytes: &'static [u8]) -> TracedCommand {
@@ -171,29 +168,43 @@ mod tests {
     type Sizes = Arc<Mutex<Vec<usize>>>;
 
     const ONE_BY_ONE: Pipelining = Pipelining {
-        in_flight: 1,
+        base_slots: 1,
         large_batch: None,
     };
 
     fn recorder(capacity: usize, pipelining: Pipelining, gate: &Arc<Semaphore>) -> (Queue, Sizes) {
+        distant_recorder(capacity, pipelining, Duration::ZERO, gate)
+    }
+
+    fn distant_recorder(
+        capacity: usize,
+        pipelining: Pipelining,
+        network_time: Duration,
+        gate: &Arc<Semaphore>,
+    ) -> (Queue, Sizes) {
         let sizes = Sizes::default();
         let (recorded, gate) = (Arc::clone(&sizes), Arc::clone(gate));
-        let (queue, run) = batcher(capacity, pipelining, move |batch: Vec<Submission>| {
-            let (recorded, gate) = (Arc::clone(&recorded), Arc::clone(&gate));
-            async move {
-                recorded
-                    .lock()
-                    .expect("no panic holds it")
-                    .push(batch.len());
-                gate.acquire().await.expect("the gate stays open").forget();
-                for (index, submission) in batch.into_iter().enumerate() {
-                    submission.answer(Outcome::Applied {
-                        index: index as u64,
-                        reply: Bytes::new(),
-                    });
+        let (queue, run) = batcher(
+            capacity,
+            pipelining,
+            move || network_time,
+            move |batch: Vec<Submission>| {
+                let (recorded, gate) = (Arc::clone(&recorded), Arc::clone(&gate));
+                async move {
+                    recorded
+                        .lock()
+                        .expect("no panic holds it")
+                        .push(batch.len());
+                    gate.acquire().await.expect("the gate stays open").forget();
+                    for (index, submission) in batch.into_iter().enumerate() {
+                        submission.answer(Outcome::Applied {
+                            index: index as u64,
+                            reply: Bytes::new(),
+                        });
+                    }
                 }
-            }
-        });
+            },
+        );
         tokio::spawn(run);
         (queue, sizes)
     }
@@ -232,7 +243,7 @@ mod tests {
         let gate = Arc::new(Semaphore::new(0));
         let (queue, sizes) = recorder(100, Pipelining::LOG, &gate);
         // A paused clock goes on only when no task can.
-        let settle = || tokio::time::sleep(std::time::Duration::from_secs(1));
+        let settle = || tokio::time::sleep(Duration::from_secs(1));
         for commands in [31, 32, 1, 1] {
             for _ in 0..commands {
                 queue.put(traced(b"a")).expect("room");
@@ -245,6 +256,21 @@ mod tests {
         assert_eq!(*sizes.lock().expect("no panic holds it"), [31, 32, 2]);
     }
 
+    #[tokio::test(start_paused = true)]
+    async fn batches_in_flight_are_bounded_in_count_and_in_bytes() {
+        static MEBIBYTE: [u8; 1 << 20] = [0; 1 << 20];
+
+        for (command, expected) in [(&b"a"[..], window::MAX_SLOTS), (&MEBIBYTE, 4)] {
+            let gate = Arc::new(Semaphore::new(0));
+            let (queue, sizes) = distant_recorder(100, Pipelining::LOG, Duration::MAX, &gate);
+            for _ in 0..100 {
+                queue.put(traced(command)).expect("room");
+                tokio::time::sleep(Duration::from_millis(1)).await;
+            }
+            assert_eq!(sizes.lock().expect("no panic holds it").len(), expected);
+        }
+    }
+
     #[tokio::test]
     async fn a_withdrawn_command_is_never_sent_and_a_full_queue_refuses() {
         let gate = Arc::new(Semaphore::new(0));
@@ -254,13 +280,12 @@ mod tests {
             tokio::task::yield_now().await;
         }
         assert!(!sent.withdraw(), "it is on its way");
-        // The batcher itself holds one more while it waits for the first batch to end.
         let mut waiting = Vec::new();
         while let Some(ticket) = queue.put(traced(b"b")) {
             waiting.push(ticket);
             tokio::task::yield_now().await;
         }
-        assert_eq!(waiting.len(), 3);
+        assert_eq!(waiting.len(), 2);
         for ticket in &waiting {
             assert!(ticket.withdraw(), "it was not sent yet");
         }

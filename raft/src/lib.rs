@@ -49,6 +49,7 @@ mod runtime;
 mod segment;
 mod state_machine;
 mod types;
+mod window;
 mod writers;
 
 #[cfg(test)]

@@ -63,7 +63,7 @@ use crate::blocking::Blocking;
 use crate::group_commit::Queue;
 use crate::log_compaction::LogRetention;
 use crate::log_store::completed;
-use crate::peer::client::{CallError, Peers};
+use crate::peer::client::Peers;
 use crate::peer::transport::{Receive, Transport};
 use crate::peer::wire::ClusterKey;
 use crate::read_barrier::Barrier;
@@ -268,17 +268,23 @@ impl Inner {
         }
     }
 
+    /// How long a write or a read from this node spends on the network: to the leader, and from there to a majority.
+    fn network_time(&self) -> Duration {
+        let round_trips = &self.peers.round_trips;
+        let to_leader = self.leader().map(|leader| round_trips.to(leader));
+
+        // This node's own distance from a majority stands in for the leader's.
+        let to_majority = round_trips.to_majority(self.membership().voter_ids());
+        to_leader.unwrap_or_default() + to_majority
+    }
+
     fn member(&self, id: NodeId) -> Option<Member> {
         self.membership().get_node(&id).cloned()
     }
 
     /// Waits for a leader's answer for as long as this node takes it for the leader. One that is paused or cut off
     /// never answers, and nobody should wait for it once there is another.
-    async fn while_leading<A>(
-        &self,
-        leader: NodeId,
-        call: impl Future<Output = Result<A, CallError>>,
-    ) -> Option<Result<A, CallError>> {
+    async fn while_leading<A>(&self, leader: NodeId, call: impl Future<Output = A>) -> Option<A> {
         let mut server = self.raft.server_metrics();
         tokio::pin!(call);
         loop {

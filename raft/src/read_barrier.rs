@@ -2,17 +2,19 @@
 //!
 //! A read may be answered from the local state once this node has applied the leader's read index: the commit index at
 //! a moment after the read began, from a leader that a quorum confirmed after that moment (the ReadIndex method of
-//! Ongaro's thesis, section 6.4). Reads that arrive while a round is on its way wait for the next round, since the one
-//! on its way began before them. At most two rounds overlap.
+//! Ongaro's thesis, section 6.4). A read cannot join a round that began before it. It starts the next one
+//! as soon as the [window](crate::window) has room, together with all reads that wait by then.
 
-use std::future::Future;
-use std::sync::Arc;
+use std::time::Duration;
 
-use tokio::sync::{Semaphore, mpsc, oneshot};
+use tokio::sync::{mpsc, oneshot};
+
+use crate::window::{self, Load};
 
 /// The most reads that may wait for a round.
 const MAX_WAITING: usize = 16 * 1024;
-const MAX_ROUNDS: usize = 2;
+/// How many rounds overlap on loopback.
+const BASE_SLOTS: usize = 2;
 
 /// Why there is no read index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -27,10 +29,12 @@ pub(crate) enum NoIndex {
 
 pub(crate) type ReadIndex = Result<u64, NoIndex>;
 
+type Reader = oneshot::Sender<ReadIndex>;
+
 /// Where reads wait for a round. Clones share it.
 #[derive(Clone)]
 pub(crate) struct Barrier {
-    waiting: mpsc::Sender<oneshot::Sender<ReadIndex>>,
+    waiting: mpsc::Sender<Reader>,
 }
 
 impl Barrier {
@@ -43,40 +47,39 @@ impl Barrier {
 }
 
 /// Makes a barrier whose rounds are run by `round`, and the task that runs them until every [`Barrier`] is gone.
-pub(crate) fn barrier<F, Fut>(round: F) -> (Barrier, impl Future<Output = ()>)
-where
-    F: Fn() -> Fut + Send + 'static,
-    Fut: Future<Output = ReadIndex> + Send + 'static,
-{
-    let (sender, mut receiver) = mpsc::channel::<oneshot::Sender<ReadIndex>>(MAX_WAITING);
-    let run = async move {
-        let permits = Arc::new(Semaphore::new(MAX_ROUNDS));
-        while let Some(first) = receiver.recv().await {
-            let Ok(permit) = Arc::clone(&permits).acquire_owned().await else {
-                return;
-            };
-            let mut readers = vec![first];
-            while let Ok(reader) = receiver.try_recv() {
-                readers.push(reader);
-            }
-            // Everyone in `readers` is here before the round begins.
-            let running = round();
-            tokio::spawn(async move {
-                let index = running.await;
-                drop(permit);
-                for reader in readers {
-                    let _ = reader.send(index);
-                }
-            });
+/// `network_time` tells how long a round spends on the network.
+pub(crate) fn barrier<Round: Future<Output = ReadIndex>>(
+    network_time: impl Fn() -> Duration,
+    round: impl Fn() -> Round,
+) -> (Barrier, impl Future<Output = ()>) {
+    let (sender, receiver) = mpsc::channel(MAX_WAITING);
+
+    let slots = move || window::slots(BASE_SLOTS, network_time());
+    let start = move |first, waiting: &mut mpsc::Receiver<Reader>| {
+        let mut readers = vec![first];
+        while let Ok(reader) = waiting.try_recv() {
+            readers.push(reader);
         }
+
+        // Everyone in `readers` is here before the round begins.
+        let running = round();
+        let answered = async move {
+            let index = running.await;
+            for reader in readers {
+                let _ = reader.send(index);
+            }
+        };
+        Some((Load { slots: 1, bytes: 0 }, answered))
     };
+
+    let run = window::send_in_batches(receiver, slots, start);
     (Barrier { waiting: sender }, run)
 }
 
 #[cfg(test)]
 mod tests {
+    use std::sync::Arc;
     use std::sync::atomic::{AtomicU64, Ordering};
-    use std::time::Duration;
 
     use super::*;
 
@@ -84,7 +87,7 @@ mod tests {
     async fn reads_share_rounds_and_never_join_one_that_began_before_them() {
         let rounds = Arc::new(AtomicU64::new(0));
         let counter = Arc::clone(&rounds);
-        let (barrier, run) = barrier(move || {
+        let (barrier, run) = barrier(Duration::default, move || {
             let number = counter.fetch_add(1, Ordering::SeqCst);
             async move {
                 tokio::time::sleep(Duration::from_millis(10)).await;

@@ -20,8 +20,8 @@ use super::probes;
 use super::propose::{answer_all, write_batch};
 use super::receiver::Receiver;
 use super::tasks::{
-    compact_log, flush_periodically, log_leader_changes, poll_status, send_heartbeats,
-    track_staleness, watch_addresses,
+    compact_log, flush_periodically, keep_pipelines_open, log_leader_changes, poll_status,
+    send_heartbeats, track_staleness, watch_addresses,
 };
 use super::upgrade::finish_raises;
 use super::{Inner, Node, NodeParts, StartError};
@@ -169,6 +169,7 @@ impl Node {
         ];
         tasks.push(tokio::spawn(track_staleness(Arc::clone(&inner))));
         tasks.push(tokio::spawn(poll_status(Arc::clone(&inner))));
+        tasks.push(tokio::spawn(keep_pipelines_open(Arc::clone(&inner))));
         tasks.push(tokio::spawn(flush_periodically(Arc::clone(&inner))));
         tasks.push(tokio::spawn(monitor::run(Arc::clone(&inner))));
         tasks.push(tokio::spawn(probes::run(Arc::clone(&inner))));
@@ -199,19 +200,25 @@ fn queue<Sent: Future<Output = ()> + Send + 'static>(
     own: Arc<OnceLock<Weak<Inner>>>,
     send: fn(Arc<Inner>, Vec<Submission>) -> Sent,
 ) -> (Queue, impl Future<Output = ()> + Send + 'static) {
-    batcher(capacity, pipelining, move |batch: Vec<Submission>| {
-        let inner = own.get().and_then(Weak::upgrade);
-        async move {
-            match inner {
-                Some(inner) => send(inner, batch).await,
-                None => answer_all(batch, &Outcome::NotLeader),
+    let network_time = network_time(Arc::clone(&own));
+    batcher(
+        capacity,
+        pipelining,
+        network_time,
+        move |batch: Vec<Submission>| {
+            let inner = own.get().and_then(Weak::upgrade);
+            async move {
+                match inner {
+                    Some(inner) => send(inner, batch).await,
+                    None => answer_all(batch, &Outcome::NotLeader),
+                }
             }
-        }
-    })
+        },
+    )
 }
 
 fn reader(own: Arc<OnceLock<Weak<Inner>>>) -> (Barrier, impl Future<Output = ()> + Send + 'static) {
-    barrier(move || {
+    barrier(network_time(Arc::clone(&own)), move || {
         let inner = own.get().and_then(Weak::upgrade);
         async move {
             match inner {
@@ -220,4 +227,11 @@ fn reader(own: Arc<OnceLock<Weak<Inner>>>) -> (Barrier, impl Future<Output = ()>
             }
         }
     })
+}
+
+fn network_time(own: Arc<OnceLock<Weak<Inner>>>) -> impl Fn() -> Duration {
+    move || {
+        let inner = own.get().and_then(Weak::upgrade);
+        inner.map_or(Duration::ZERO, |inner| inner.network_time())
+    }
 }

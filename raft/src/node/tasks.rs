@@ -3,6 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::join_all;
 use openraft::async_runtime::watch::WatchReceiver;
 use tokio::time::Instant;
 
@@ -10,6 +11,9 @@ use super::other_clusters::ROUND_INTERVAL;
 use super::{Inner, SMALL_TIMEOUT};
 use crate::log_compaction::compaction_limit;
 use crate::log_store::completed;
+use crate::peer::messages::PeerStatus;
+use crate::peer::transport::{IDLE_TIME, Lane};
+use crate::peer::wire::Kind;
 
 /// How long what was applied is in memory alone at the most, however little it is.
 const PERSIST_INTERVAL: Duration = Duration::from_secs(10);
@@ -100,6 +104,30 @@ pub(super) async fn poll_status(inner: Arc<Inner>) {
     loop {
         inner.ask_members().await;
         let _ = tokio::time::timeout(STATUS_INTERVAL, inner.monitor.poll_now.notified()).await;
+    }
+}
+
+/// Uses the pipelined connections before they close for being idle. Otherwise the first booking after a quiet minute, or after an
+/// election, would wait two more round trips for a handshake.
+pub(super) async fn keep_pipelines_open(inner: Arc<Inner>) {
+    loop {
+        tokio::time::sleep(IDLE_TIME / 3).await;
+
+        let membership = inner.membership();
+        let mut calls = Vec::new();
+        for (id, member) in membership.nodes().filter(|(id, _)| **id != inner.id()) {
+            for lane in Lane::PIPELINED {
+                let to = (*id, member);
+                calls.push(inner.peers.call::<_, PeerStatus>(
+                    lane,
+                    Kind::Status,
+                    to,
+                    &(),
+                    SMALL_TIMEOUT,
+                ));
+            }
+        }
+        join_all(calls).await;
     }
 }
 

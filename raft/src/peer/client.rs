@@ -20,6 +20,7 @@ use crate::identity::Identity;
 use crate::peer::incoming_calls::{IncomingCalls, Verdict};
 use crate::peer::messages::{Introduction, PeerStatus};
 use crate::peer::report::{self, Report};
+use crate::peer::round_trips::RoundTrips;
 use crate::peer::transport::{Lane, Transport, TransportError};
 use crate::peer::wire::{self, ClusterKey, Keyring, Kind, Refusal};
 use crate::types::{ClusterId, FIRST_FORMAT, Member, NodeId, Party, StorageId};
@@ -50,6 +51,7 @@ pub(crate) struct Peers {
     pub(crate) transport: Arc<dyn Transport>,
     pub(crate) divergence: Arc<Divergence>,
     pub(crate) incoming: Arc<IncomingCalls>,
+    pub(crate) round_trips: Arc<RoundTrips>,
     /// Addresses at which members are called in place of their recorded ones, each with the end of that.
     redirects: Arc<Mutex<BTreeMap<NodeId, (String, Instant)>>>,
     removed_at: Arc<OnceLock<Instant>>,
@@ -77,6 +79,7 @@ impl Peers {
             transport,
             divergence: Arc::default(),
             incoming: Arc::default(),
+            round_trips: Arc::default(),
             redirects: Arc::default(),
             removed_at: Arc::default(),
             delay_limit,
@@ -130,16 +133,25 @@ impl Peers {
         codec::decode(&answer).map_err(|_| lost(&to.1.peer))
     }
 
-    /// Asks a member how it is. This keeps a connection of the lane open, so that a vote finds one.
+    /// Asks a member how it is, and measures the round trip. This keeps a connection of the lane open, so that a vote finds one.
     pub(crate) async fn status(
         &self,
         to: (NodeId, &Member),
         timeout: Duration,
     ) -> Result<(PeerStatus, Option<Report>), CallError> {
-        let (member, body) = (self.member(to)?, report::request());
+        let member = self.member(to)?;
+        let began = Instant::now();
         let answer = self
-            .send(Lane::Heartbeat, Kind::Status, member, body, timeout)
+            .send(
+                Lane::Heartbeat,
+                Kind::Status,
+                member,
+                report::request(),
+                timeout,
+            )
             .await?;
+
+        self.round_trips.record(to.0, began.elapsed());
         report::decode(&answer).ok_or_else(|| lost(&to.1.peer))
     }
 

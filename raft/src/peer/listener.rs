@@ -18,7 +18,10 @@ use axum::extract::{Request, State};
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
+use bytes::Bytes;
+use futures_util::StreamExt;
 use futures_util::future::BoxFuture;
+use futures_util::stream::FuturesOrdered;
 use hyper::server::conn::http1;
 use hyper::upgrade::OnUpgrade;
 use hyper_util::rt::{TokioIo, TokioTimer};
@@ -31,6 +34,7 @@ use tokio::task::JoinSet;
 use tokio_rustls::LazyConfigAcceptor;
 
 use crate::log_throttle::LogThrottle;
+use crate::peer::pipeline::MAX_PIPELINED_CALLS;
 use crate::peer::transport::{CHALLENGE, Frames, HttpTransport, Receive, TLS_REQUIRED, UPGRADE};
 use crate::peer::wire::Challenge;
 use crate::peer::{announcement, join, tls};
@@ -241,35 +245,43 @@ async fn authenticate_and_serve(upgrade: OnUpgrade, challenge: Challenge, accept
     }
 }
 
-/// Answers frame by frame, until the peer goes, falls silent, or is none after all: it learns nothing then, not even which part was
-/// wrong. When `end` ends, a call that is under way is still answered: it may be the one that raises the format.
+/// Answers frames in their order, until the peer goes, falls silent, or is none after all: it learns nothing then, not even which part
+/// was wrong. Pipelined calls are worked on together, so that their entries can share a sync. When `end` ends, the calls that are
+/// under way are still answered: one of them may be what raises the format.
 async fn answer(
     mut frames: Frames<impl AsyncRead + AsyncWrite + Unpin>,
     receiver: &dyn Receive,
     end: impl Future<Output = ()>,
 ) {
     tokio::pin!(end);
-    loop {
-        let received = tokio::select! {
+    let mut under_way = FuturesOrdered::new();
+    let mut is_reading = true;
+
+    while is_reading || !under_way.is_empty() {
+        let has_room = under_way.len() < MAX_PIPELINED_CALLS;
+        let is_idle = under_way.is_empty();
+        tokio::select! {
             biased;
-            () = &mut end => return,
-            received = tokio::time::timeout(IDLE_TIMEOUT, frames.receive()) => received,
-        };
-        let Ok(Ok(Some(frame))) = received else {
-            return;
-        };
-        let Some(answer) = receiver.receive(frame).await else {
-            return;
-        };
-        if frames.send(&answer).await.is_err() {
-            return;
+            Some(answer) = under_way.next() => {
+                let Some(answer): Option<Bytes> = answer else {
+                    return;
+                };
+                if frames.send(&answer).await.is_err() {
+                    return;
+                }
+            }
+            () = &mut end, if is_reading => is_reading = false,
+            received = frames.receive(), if is_reading && has_room => match received {
+                Ok(Some(frame)) => under_way.push_back(receiver.receive(frame)),
+                Ok(None) | Err(_) => is_reading = false,
+            },
+            () = tokio::time::sleep(IDLE_TIMEOUT), if is_idle => return,
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use bytes::Bytes;
     use tokio::io::AsyncWriteExt;
     use tokio::sync::oneshot;
     use tokio::time::Instant;
@@ -373,7 +385,7 @@ mod tests {
         frame: impl Into<Bytes>,
     ) -> Result<Bytes, TransportError> {
         let second = Duration::from_secs(1);
-        let answer = transport.call(Lane::Log, &to.address, frame.into(), second);
+        let answer = transport.call(Lane::Forward, &to.address, frame.into(), second);
         answer.await
     }
 
@@ -439,7 +451,7 @@ mod tests {
         let address = listener.local_addr().expect("bound").to_string();
         tokio::spawn(async { axum::serve(listener, Router::new()).await });
         let transport = raised(b"secret");
-        let call = transport.call(Lane::Log, &address, "?".into(), Duration::from_secs(5));
+        let call = transport.call(Lane::Forward, &address, "?".into(), Duration::from_secs(5));
         let error = call.await.expect_err("it is no peer").to_string();
         assert!(error.contains("it does not speak TLS"), "{error}");
     }
@@ -448,7 +460,7 @@ mod tests {
     async fn a_call_that_was_given_up_leaves_no_answer_to_the_next() {
         let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
         let soon = Duration::from_millis(50);
-        let slow = transport.call(Lane::Log, &server.address, "slow".into(), soon);
+        let slow = transport.call(Lane::Forward, &server.address, "slow".into(), soon);
         assert!(matches!(slow.await, Err(TransportError::Lost(_))));
         assert_eq!(ask(&transport, &server, "next").await, Ok("next".into()));
         assert_eq!(transport.idle_connections(), 1);
@@ -462,7 +474,12 @@ mod tests {
         let address = listener.local_addr().expect("bound").to_string();
         let transport = transport(b"secret");
         for _ in 0..5 {
-            let call = transport.call(Lane::Log, &address, "?".into(), Duration::from_millis(5));
+            let call = transport.call(
+                Lane::Forward,
+                &address,
+                "?".into(),
+                Duration::from_millis(5),
+            );
             assert!(matches!(call.await, Err(TransportError::Unreachable(_))));
         }
         let (own, never) = (self::transport(b"secret"), Box::pin(pending()));
@@ -473,7 +490,7 @@ mod tests {
             own,
             never,
         ));
-        let call = transport.call(Lane::Log, &address, "!".into(), Duration::from_secs(5));
+        let call = transport.call(Lane::Forward, &address, "!".into(), Duration::from_secs(5));
         assert_eq!(call.await, Ok("!".into()));
         tokio::time::sleep(Duration::from_millis(50)).await;
         assert_eq!(
@@ -481,6 +498,100 @@ mod tests {
             1,
             "one was opened for all six calls"
         );
+    }
+
+    async fn ask_pipelined(
+        transport: &HttpTransport,
+        address: &str,
+        frame: impl Into<Bytes>,
+        timeout_ms: u64,
+    ) -> Result<Bytes, TransportError> {
+        let timeout = Duration::from_millis(timeout_ms);
+        transport
+            .call(Lane::Log, address, frame.into(), timeout)
+            .await
+    }
+
+    /// Answers no call until it has three, and records their order.
+    struct Gatherer {
+        all_there: tokio::sync::Barrier,
+        frames: Mutex<Vec<Bytes>>,
+    }
+
+    impl Receive for Gatherer {
+        fn receive(&self, frame: Bytes) -> BoxFuture<'_, Option<Bytes>> {
+            Box::pin(async move {
+                self.frames.lock().push(frame.clone());
+                self.all_there.wait().await;
+                Some(frame)
+            })
+        }
+    }
+
+    #[tokio::test]
+    async fn pipelined_calls_arrive_in_order_without_waiting_for_answers() {
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+        let address = listener.local_addr().expect("bound").to_string();
+        let gatherer = Arc::new(Gatherer {
+            all_there: tokio::sync::Barrier::new(3),
+            frames: Mutex::default(),
+        });
+        let receiver = Arc::clone(&gatherer);
+        let never = Box::pin(pending());
+        let own = raised(b"secret");
+        tokio::spawn(serve_peers(
+            listener,
+            receiver,
+            Arc::new(Newcomers),
+            own,
+            never,
+        ));
+
+        let transport = raised(b"secret");
+        let frames = [Bytes::from(vec![7; 3 << 20]), "b".into(), "c".into()];
+        let calls = frames
+            .clone()
+            .map(|frame| ask_pipelined(&transport, &address, frame, 10_000));
+        let answers = futures_util::future::join_all(calls).await;
+
+        assert!(answers == frames.clone().map(Ok));
+        assert!(*gatherer.frames.lock() == frames);
+    }
+
+    #[tokio::test]
+    async fn a_pipelined_call_that_was_given_up_leaves_no_answer_to_the_next() {
+        let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
+        let ask = |frame| ask_pipelined(&transport, &server.address, frame, 10_000);
+        assert_eq!(ask("first").await, Ok("first".into()));
+
+        let _ = tokio::time::timeout(Duration::from_millis(20), ask("slow")).await;
+        assert_eq!(ask("next").await, Ok("next".into()));
+        server.stop().await;
+    }
+
+    #[tokio::test]
+    async fn an_overdue_answer_loses_the_calls_behind_it_and_the_next_call_reconnects() {
+        let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
+        let ask = |frame, timeout_ms| ask_pipelined(&transport, &server.address, frame, timeout_ms);
+
+        let both = tokio::join!(ask("slow", 20), ask("behind", 10_000));
+        let lost = Err(TransportError::Lost(server.address.clone()));
+        assert_eq!(both, (lost.clone(), lost));
+
+        assert_eq!(ask("next", 10_000).await, Ok("next".into()));
+        server.stop().await;
+    }
+
+    #[tokio::test]
+    async fn a_pipeline_in_clear_sends_nothing_after_its_own_raise() {
+        let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
+        let ask = |frame| ask_pipelined(&transport, &server.address, frame, 10_000);
+        assert_eq!(ask("in clear").await, Ok("in clear".into()));
+
+        transport.set_format(crate::TLS_FORMAT);
+        assert!(ask("withheld").await.is_err());
+        assert_eq!(ask("over TLS").await, Ok("over TLS".into()));
+        server.stop().await;
     }
 
     fn http_client() -> reqwest::Client {
@@ -558,7 +669,7 @@ mod tests {
         assert!(ask(&transport, &server, "before").await.is_ok());
         let address = server.address.clone();
         server.stop().await;
-        let gone = transport.call(Lane::Log, &address, "?".into(), Duration::from_secs(1));
+        let gone = transport.call(Lane::Forward, &address, "?".into(), Duration::from_secs(1));
         assert_eq!(
             gone.await,
             Err(TransportError::Unreachable(address.clone()))

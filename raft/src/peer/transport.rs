@@ -1,12 +1,12 @@
 //! The transport for frames between nodes: a trait, so that a simulated network can replace sockets, and its implementation
 //! over TCP.
 //!
-//! A connection carries frames: a question, its answer, the next question. The other end is [`crate::peer::listener`]. A node
+//! A connection carries frames: questions one way, and their answers in the same order the other way. The other end is [`crate::peer::listener`]. A node
 //! whose disk has [`TLS_FORMAT`] opens it with mutual TLS, and never falls back. Before that it begins as an HTTP/1.1 request for
 //! an upgrade, whose answer brings a challenge that only a peer can meet. A node that has missed the raise of the format is
 //! told there to use TLS, before it has sent a frame.
 //!
-//! Four lanes keep what is urgent from queueing behind what is large: each lane has connections of its own, so a
+//! Lanes keep what is urgent from queueing behind what is large: each lane has connections of its own, so a
 //! heartbeat never waits for a big append, nor a client's command for a snapshot. Every call has a deadline.
 
 use std::collections::BTreeMap;
@@ -26,9 +26,11 @@ use tokio::sync::{oneshot, watch};
 use tokio::time::Instant;
 
 use crate::format::TLS_FORMAT;
+use crate::peer::pipeline::Pipeline;
 use crate::peer::tls::{self, Authority, SetupError, TCP_TIMEOUT, Tls};
 use crate::peer::wire::{Challenge, ClusterKey};
 use crate::peer::{announcement, dns};
+use crate::window;
 
 /// The most that one frame may take, in bytes.
 pub const MAX_FRAME_BYTES: usize = 8 << 20;
@@ -36,7 +38,10 @@ pub const MAX_FRAME_BYTES: usize = 8 << 20;
 /// Which connections a call uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lane {
+    /// The leader's entries. Pipelined.
     Log,
+    /// The leader's questions whether it still leads. Pipelined.
+    Confirmation,
     /// Heartbeats, votes, hand-overs, read indexes and status: small and urgent.
     Heartbeat,
     Snapshot,
@@ -46,8 +51,13 @@ pub enum Lane {
     Unpooled,
 }
 
+impl Lane {
+    /// The lanes whose calls share one connection and keep their order. On the others, each call has a connection to itself.
+    pub(crate) const PIPELINED: [Self; 2] = [Self::Log, Self::Confirmation];
+}
+
 /// The lanes that keep their connections.
-const LANES: usize = 4;
+const LANES: usize = 5;
 /// The protocol name in the HTTP `Upgrade` header.
 pub(crate) const UPGRADE: HeaderValue = HeaderValue::from_static("mesto-peer");
 /// The header with the challenge that a client must answer before it uses the upgraded connection.
@@ -57,7 +67,7 @@ pub(crate) const TLS_REQUIRED: HeaderValue = HeaderValue::from_static("TLS/1.3")
 /// How much is read at a time, in bytes: nearly every frame is shorter.
 pub(crate) const READ_BYTES: usize = 16 << 10;
 /// How many connections of a lane wait for the next call to one node at the most, and for how long.
-const MAX_IDLE: usize = 8;
+const MAX_IDLE: usize = window::MAX_SLOTS;
 pub(crate) const IDLE_TIME: Duration = Duration::from_secs(30);
 /// How long a connection may take to open, with the lookup of a name and up to four round trips.
 pub(crate) const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
@@ -86,7 +96,7 @@ pub enum NoAnnouncement {
 
 /// Carries a frame to the node at `address` (`host:port`) and its answer back.
 pub trait Transport: Send + Sync + 'static {
-    /// Ends within `timeout`.
+    /// Ends within `timeout`. On a pipelined lane, that counts from when the connection is open and the calls before are answered.
     fn call<'a>(
         &'a self,
         lane: Lane,
@@ -138,7 +148,7 @@ pub(crate) struct Frames<S> {
     pub(crate) max_bytes: usize,
 }
 
-impl<S: AsyncRead + AsyncWrite + Unpin> Frames<S> {
+impl<S> Frames<S> {
     pub(crate) fn new(stream: S) -> Self {
         Self {
             stream,
@@ -146,7 +156,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Frames<S> {
             max_bytes: MAX_FRAME_BYTES,
         }
     }
+}
 
+impl<S: AsyncWrite + Unpin> Frames<S> {
     pub(crate) async fn send(&mut self, frame: &[u8]) -> io::Result<()> {
         let length = u32::try_from(frame.len()).map_err(|_| io::ErrorKind::InvalidInput)?;
         // In one piece, so that it goes in one packet.
@@ -156,7 +168,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Frames<S> {
         self.stream.write_all(&bytes).await?;
         self.stream.flush().await
     }
+}
 
+impl<S: AsyncRead + Unpin> Frames<S> {
     /// Returns the next frame, or `None` if the peer has closed the connection. A partly read frame is kept if this
     /// future is dropped.
     pub(crate) async fn receive(&mut self) -> io::Result<Option<Bytes>> {
@@ -194,9 +208,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Frames<S> {
     }
 }
 
-/// Frames over TCP. A connection carries one call at a time, and waits for the next one
-/// afterwards; where a call is given up, its connection is closed. A connection that is still being opened then is finished, for
-/// the next call: to a distant peer, that takes longer than a heartbeat may.
+/// Frames over TCP. Except in a [`Pipeline`], a connection carries one call at a time, and waits for the next one afterwards; where
+/// a call is given up, its connection is closed. A connection that is still being opened then is finished, for the next call: to a
+/// distant peer, that takes longer than a heartbeat may.
 #[derive(Clone)]
 pub struct HttpTransport {
     client: reqwest::Client,
@@ -214,7 +228,7 @@ impl<S: AsyncRead + AsyncWrite + Send + Unpin> Stream for S {}
 
 pub(crate) struct Connection {
     pub(crate) frames: Frames<Box<dyn Stream>>,
-    is_encrypted: bool,
+    pub(crate) is_encrypted: bool,
 }
 
 #[derive(Default)]
@@ -225,6 +239,8 @@ struct Pool {
     opening: Arc<tokio::sync::Mutex<()>>,
     /// Told when a connection becomes idle.
     returned: Arc<tokio::sync::Notify>,
+    /// The one connection of a pipelined lane.
+    pipeline: Option<Pipeline>,
 }
 
 /// A builder of clients that talk plain HTTP to nodes. It ignores proxy variables and loads no certificates.
@@ -271,6 +287,35 @@ impl HttpTransport {
 
     pub(crate) fn tls(&self) -> Arc<Tls> {
         Arc::clone(&self.tls.read())
+    }
+
+    async fn call_pipelined(
+        &self,
+        lane: Lane,
+        address: &str,
+        frame: Bytes,
+        timeout: Duration,
+    ) -> Result<Bytes, TransportError> {
+        let queued = self.with_pool(lane, address, |pool| {
+            pool.pipeline.take_if(|pipeline| !pipeline.is_open());
+            let pipeline = pool
+                .pipeline
+                .get_or_insert_with(|| self.open_pipeline(address));
+            pipeline.call(frame, timeout)
+        });
+
+        let answer = queued.ok_or_else(|| unreachable(address))?.await;
+        answer.map_err(|_| TransportError::Lost(address.to_owned()))?
+    }
+
+    fn open_pipeline(&self, address: &str) -> Pipeline {
+        let transport = self.clone();
+        let to = address.to_owned();
+        let connecting = async move {
+            let opened = tokio::time::timeout(CONNECT_TIMEOUT, transport.connect(&to)).await;
+            opened.map_err(|_| unreachable(&to))?
+        };
+        Pipeline::open(address.to_owned(), connecting, self.tls_only.subscribe())
     }
 
     /// An idle connection, or a new one.
@@ -387,7 +432,8 @@ impl HttpTransport {
         // A new address is rare, and the time to forget old ones.
         pools.retain(|_, pool| {
             pool.idle.retain(|(since, _)| since.elapsed() < IDLE_TIME);
-            !pool.idle.is_empty() || Arc::strong_count(&pool.opening) > 1
+            let has_pipeline = pool.pipeline.as_ref().is_some_and(Pipeline::is_open);
+            has_pipeline || !pool.idle.is_empty() || Arc::strong_count(&pool.opening) > 1
         });
         work(pools.entry(address.to_owned()).or_default())
     }
@@ -424,6 +470,10 @@ impl Transport for HttpTransport {
         frame: Bytes,
         timeout: Duration,
     ) -> BoxFuture<'a, Result<Bytes, TransportError>> {
+        if Lane::PIPELINED.contains(&lane) {
+            return Box::pin(self.call_pipelined(lane, address, frame, timeout));
+        }
+
         Box::pin(async move {
             let end = Instant::now() + timeout;
             let connection = tokio::time::timeout_at(end, self.connection(lane, address)).await;
@@ -446,6 +496,7 @@ impl Transport for HttpTransport {
         for lane in self.lanes.iter() {
             if let Some(pool) = lane.lock().get_mut(address) {
                 pool.idle.clear();
+                pool.pipeline = None;
             }
         }
     }
