@@ -21,6 +21,9 @@ pub const CALLBACK_FORMAT: u32 = 9;
 /// The format from which voters probe each other, and refuse a faulty leader.
 pub(crate) const PROBE_FORMAT: u32 = 10;
 
+/// The format from which a follower works on several appends at once. An older one syncs each before it reads the next.
+pub(crate) const PIPELINE_FORMAT: u32 = 10;
+
 /// The format from which the cluster records the replacements by `auto_join`, and limits them to a minority in a day.
 pub(crate) const REPLACEMENT_LIMIT_FORMAT: u32 = 10;
 

@@ -1,5 +1,8 @@
 //! openraft's network traits: one client for each peer and lane, over [`Peers`].
 
+mod commit_index;
+mod replication;
+
 use std::future::Future;
 use std::ops::RangeInclusive;
 use std::sync::{Arc, OnceLock};
@@ -7,7 +10,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
-use futures_util::stream::{self, BoxStream, Stream, StreamExt};
+use futures_util::stream::{BoxStream, Stream};
 use mesto_storage::Engine;
 use openraft::alias::SnapshotOf;
 use openraft::async_runtime::watch::WatchReceiver;
@@ -22,8 +25,8 @@ use openraft::raft::{
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tokio::sync::Notify;
-use tokio::time::Instant;
 
+use self::commit_index::merge_commits;
 use crate::blocking::Blocking;
 use crate::log_compaction::LogRetention;
 use crate::peer::client::{CallError, Peers};
@@ -45,8 +48,6 @@ const SNAPSHOT_CHUNK_TIMEOUT: Duration = Duration::from_secs(10);
 const SNAPSHOT_PROBE_TIMEOUT: Duration = Duration::from_secs(2);
 /// The pause after a snapshot file could not be written doubles within these bounds. Each try on a nearly full disk fills it for a moment.
 const WRITE_PAUSES: RangeInclusive<Duration> = Duration::from_secs(5)..=Duration::from_secs(80);
-/// How long followers may hear later what is committed if no entries come by, unless one asks what to read.
-const COMMIT_DELAY: Duration = Duration::from_millis(1);
 
 pub(crate) type ServerMetrics =
     openraft::alias::WatchReceiverOf<Types, openraft::metrics::RaftServerMetrics<Types>>;
@@ -57,7 +58,7 @@ type Appended = Result<AppendResult<Types>, RPCError<Types>>;
 pub(crate) struct Network {
     pub(crate) peers: Peers,
     pub(crate) engine: Arc<dyn Engine>,
-    /// How long an append that carries entries may take. openraft would allow it no more than a heartbeat's interval.
+    /// How long an append of the log may take. openraft would allow it no more than a heartbeat's interval.
     pub(crate) append_timeout: Duration,
     pub(crate) blocking: Blocking,
     /// Told when a follower waits to hear what is committed.
@@ -134,6 +135,29 @@ impl Client {
         })
     }
 
+    async fn append(&self, request: AppendEntriesRequest<Types>, timeout: Duration) -> Appended {
+        let sent = AppendRange::of(&request);
+        let answer: AppendAnswer = self
+            .ask(
+                self.lane,
+                Kind::AppendEntries,
+                &Append::from(request),
+                timeout,
+            )
+            .await?;
+
+        // A heartbeat names the last entry that the member has acknowledged.
+        if self.lane == Lane::Heartbeat && matches!(answer, AppendAnswer::Conflict) {
+            tracing::warn!(
+                member = self.target,
+                "a member has lost log entries that it had acknowledged, and is sent them again: was its directory put back from a copy?"
+            );
+        }
+
+        let misfit = || NetworkError::from_string("the answer does not fit the append").into();
+        answer.into_result(sent).ok_or_else(misfit)
+    }
+
     async fn request_vote(
         &self,
         kind: Kind,
@@ -159,26 +183,7 @@ impl RaftNetworkV2<Types> for Client {
         rpc: AppendEntriesRequest<Types>,
         option: RPCOption,
     ) -> Appended {
-        let timeout = if rpc.entries.is_empty() {
-            option.hard_ttl()
-        } else {
-            self.network.append_timeout
-        };
-        let sent = AppendRange::of(&rpc);
-        let answer: AppendAnswer = self
-            .ask(self.lane, Kind::AppendEntries, &Append::from(rpc), timeout)
-            .await?;
-
-        // A heartbeat names the last entry that the member has acknowledged.
-        if self.lane == Lane::Heartbeat && matches!(answer, AppendAnswer::Conflict) {
-            tracing::warn!(
-                member = self.target,
-                "a member has lost log entries that it had acknowledged, and is sent them again: was its directory put back from a copy?"
-            );
-        }
-
-        let misfit = || NetworkError::from_string("the answer does not fit the append").into();
-        answer.into_result(sent).ok_or_else(misfit)
+        self.append(rpc, option.hard_ttl()).await
     }
 
     fn stream_append<'s, S>(
@@ -189,9 +194,14 @@ impl RaftNetworkV2<Types> for Client {
     where
         S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin + 'static,
     {
+        if self.lane == Lane::Heartbeat {
+            return stream_append_sequential(self, input, option);
+        }
+
         let wanted = Arc::clone(&self.network.commit_wanted);
         let requests = Box::pin(merge_commits(input, wanted));
-        stream_append_sequential(self, requests, option)
+        let answers = replication::replicate(self, requests);
+        Box::pin(async { Ok(answers) })
     }
 
     async fn vote(
@@ -269,34 +279,6 @@ impl RaftNetworkV2<Types> for Client {
             .chain(std::iter::repeat(500));
         Some(Backoff::new(pauses_ms.map(Duration::from_millis)))
     }
-}
-
-/// Briefly delays a request that carries only the commit index, because the next entries carry it as well. A client
-/// that writes bookings in sequence then costs each follower one message per booking instead of two.
-fn merge_commits<S>(
-    input: S,
-    wanted: Arc<Notify>,
-) -> impl Stream<Item = AppendEntriesRequest<Types>> + Send
-where
-    S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin + 'static,
-{
-    stream::unfold((input.fuse(), wanted), |(mut input, wanted)| async move {
-        let mut request = input.next().await?;
-        let until = Instant::now() + COMMIT_DELAY;
-        while request.entries.is_empty() {
-            // A request that is left out is answered by the answer to the next, which knows the follower's log as far.
-            tokio::select! {
-                biased;
-                next = input.next() => match next {
-                    Some(next) => request = next,
-                    None => break,
-                },
-                () = wanted.notified() => break,
-                () = tokio::time::sleep_until(until) => break,
-            }
-        }
-        Some((request, (input, wanted)))
-    })
 }
 
 fn cannot_send(error: &dyn std::fmt::Display) -> StreamingError<Types> {
@@ -379,105 +361,5 @@ impl Client {
                 }
             }
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use openraft::EntryPayload;
-    use tokio::sync::mpsc;
-
-    use super::*;
-    use crate::types::{Entry, LogId, StoredLogId};
-
-    const SECOND: u64 = 1000;
-
-    fn log_id(index: u64) -> LogId {
-        StoredLogId { term: 1, index }.into()
-    }
-
-    /// Builds a request with `entries` entries and the commit index `committed`.
-    fn request(entries: u64, committed: u64) -> AppendEntriesRequest<Types> {
-        let entry = |index| Entry {
-            log_id: log_id(index),
-            payload: EntryPayload::Blank,
-        };
-        AppendEntriesRequest {
-            vote: Vote::new_committed(1, 1),
-            prev_log_id: None,
-            entries: (0..entries).map(entry).collect(),
-            leader_commit: Some(log_id(committed)),
-        }
-    }
-
-    /// Puts requests in at the given milliseconds and tells when each came out, and up to where it commits. A follower
-    /// asks what to read at `wanted_ms`.
-    async fn merged(
-        requests: impl IntoIterator<Item = (u64, AppendEntriesRequest<Types>)>,
-        wanted_ms: u64,
-    ) -> Vec<(u64, u64)> {
-        let began = Instant::now();
-        let at = move |ms| tokio::time::sleep_until(began + Duration::from_millis(ms));
-        let wanted = Arc::new(Notify::new());
-        let (sender, mut receiver) = mpsc::channel(8);
-        let requests: Vec<_> = requests.into_iter().collect();
-        tokio::spawn(async move {
-            for (ms, request) in requests {
-                at(ms).await;
-                sender.try_send(request).expect("it is read to its end");
-            }
-            // While it leads, a leader's stream stays open.
-            at(SECOND).await;
-        });
-        let waits = Arc::clone(&wanted);
-        tokio::spawn(async move {
-            at(wanted_ms).await;
-            // After the requests of that moment have arrived.
-            for _ in 0..8 {
-                tokio::task::yield_now().await;
-            }
-            waits.notify_waiters();
-        });
-        let input = stream::poll_fn(move |context| receiver.poll_recv(context));
-        merge_commits(input, wanted)
-            .map(|request| {
-                let ms = began
-                    .elapsed()
-                    .as_millis()
-                    .try_into()
-                    .expect("a second at most");
-                (ms, request.leader_commit.map_or(0, |id| id.index))
-            })
-            .collect()
-            .await
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn commit_index_is_sent_with_the_next_entries() {
-        let both = merged([(0, request(0, 1)), (0, request(2, 1))], SECOND).await;
-        assert_eq!(both, [(0, 1)], "one request for the two");
-        let entries = merged([(0, request(1, 1)), (0, request(1, 2))], SECOND).await;
-        assert_eq!(
-            entries,
-            [(0, 1), (0, 2)],
-            "nothing that carries entries is left out"
-        );
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn commit_index_without_entries_is_sent_soon_and_once() {
-        let delay = u64::try_from(COMMIT_DELAY.as_millis()).expect("short");
-        let alone = merged([(10, request(0, 1))], SECOND).await;
-        assert_eq!(alone, [(10 + delay, 1)]);
-        let newest = merged([(10, request(0, 1)), (10, request(0, 2))], SECOND).await;
-        assert_eq!(newest, [(10 + delay, 2)]);
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn commit_index_is_not_delayed_when_wanted_or_at_stream_end() {
-        let wanted = merged([(10, request(0, 1)), (10, request(0, 2))], 10).await;
-        assert_eq!(wanted, [(10, 2)]);
-        let last = merged([(SECOND, request(0, 1))], 2 * SECOND).await;
-        assert_eq!(last, [(SECOND, 1)]);
     }
 }

@@ -1,0 +1,122 @@
+//! Pipelined replication: sends a follower the next entries while earlier ones are still on their way.
+//!
+//! Entries are read from the log only when the [window](crate::window) has room, so a slow follower costs the leader one window of
+//! memory.
+
+use futures_util::future::BoxFuture;
+use futures_util::stream::{self, BoxStream, Fuse, FuturesOrdered, StreamExt};
+use openraft::EntryPayload;
+use openraft::raft::{AppendEntriesRequest, AppendError};
+
+use super::{Appended, Client};
+use crate::format::PIPELINE_FORMAT;
+use crate::peer::consensus::AppendRange;
+use crate::peer::pipeline::MAX_PIPELINED_CALLS;
+use crate::types::{Entry, Types};
+use crate::window::{self, Load};
+
+/// How many appends with entries overlap on loopback.
+const BASE_SLOTS: usize = 1;
+
+type Request = AppendEntriesRequest<Types>;
+
+struct Replication<'a> {
+    client: &'a Client,
+    requests: Fuse<BoxStream<'a, Request>>,
+    in_flight: FuturesOrdered<BoxFuture<'a, (Sent, Appended)>>,
+    used: Load,
+    has_ended: bool,
+}
+
+/// What is remembered of an append until its answer comes.
+struct Sent {
+    range: AppendRange,
+    load: Load,
+    /// Whether another append was in flight before it.
+    follows_another: bool,
+}
+
+/// Sends `requests` to the client's member, and returns the answers in order. They end with the first that is no full success.
+pub(super) fn replicate<'a>(
+    client: &'a Client,
+    requests: BoxStream<'a, Request>,
+) -> BoxStream<'a, Appended> {
+    let replication = Replication {
+        client,
+        requests: requests.fuse(),
+        in_flight: FuturesOrdered::new(),
+        used: Load::default(),
+        has_ended: false,
+    };
+
+    Box::pin(stream::unfold(replication, |mut replication| async {
+        let answer = replication.next_answer().await?;
+        Some((answer, replication))
+    }))
+}
+
+impl Replication<'_> {
+    /// Sends what the window allows until an answer comes.
+    async fn next_answer(&mut self) -> Option<Appended> {
+        while !self.has_ended {
+            let has_room = self.has_room();
+            tokio::select! {
+                biased;
+                Some((sent, answer)) = self.in_flight.next() => return self.accept(&sent, answer),
+                Some(request) = self.requests.next(), if has_room => self.send(request),
+                else => break,
+            }
+        }
+        None
+    }
+
+    fn has_room(&self) -> bool {
+        let peers = &self.client.network.peers;
+        let slots = if peers.identity.format() >= PIPELINE_FORMAT {
+            window::slots(BASE_SLOTS, peers.round_trips.to(self.client.target))
+        } else {
+            1
+        };
+        self.used.leaves_room(slots) && self.in_flight.len() < MAX_PIPELINED_CALLS
+    }
+
+    fn send(&mut self, request: Request) {
+        // A request that carries only the commit index needs no sync, and takes no slot.
+        let load = Load {
+            slots: usize::from(!request.entries.is_empty()),
+            bytes: request.entries.iter().map(command_bytes).sum(),
+        };
+        let sent = Sent {
+            range: AppendRange::of(&request),
+            load,
+            follows_another: !self.in_flight.is_empty(),
+        };
+
+        let answer = self
+            .client
+            .append(request, self.client.network.append_timeout);
+        self.used += load;
+        self.in_flight
+            .push_back(Box::pin(async { (sent, answer.await) }));
+    }
+
+    fn accept(&mut self, sent: &Sent, answer: Appended) -> Option<Appended> {
+        self.used -= sent.load;
+        self.has_ended = !matches!(answer, Ok(Ok(stored)) if stored == sent.range.last);
+
+        // It may only have overtaken the append before it, and openraft would conclude that the follower has lost that one. After
+        // the end of the stream openraft sends it again, as the first of the next.
+        let is_conflict = matches!(answer, Ok(Err(AppendError::Conflict { .. })));
+        if is_conflict && sent.follows_another {
+            return None;
+        }
+        Some(answer)
+    }
+}
+
+fn command_bytes(entry: &Entry) -> usize {
+    match &entry.payload {
+        EntryPayload::Normal(command) => command.bytes.len(),
+        EntryPayload::Blank | EntryPayload::Membership(_) => 0,
+    }
+}
