@@ -283,3 +283,12 @@ pub(crate) fn decode_entry(index: u64, bytes: &[u8]) -> Result<Entry, CodecError
     let StoredEntry { term, payload } = codec::decode(bytes)?;
     payload.into_entry(StoredLogId { term, index })
 }
+
+/// Whether the voters that agree are a majority of each of the `groups` of voters. There are two groups while they change.
+pub(crate) fn is_quorum(groups: &[BTreeSet<NodeId>], agrees: impl Fn(&NodeId) -> bool) -> bool {
+    let has_majority = |voters: &BTreeSet<NodeId>| {
+        let agreeing = voters.iter().filter(|voter| agrees(voter));
+        2 * agreeing.count() > voters.len()
+    };
+    !groups.is_empty() && groups.iter().all(has_majority)
+}

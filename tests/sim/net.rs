@@ -353,9 +353,11 @@ impl Table {
         };
         let is_inbound = to == faulty;
 
-        // Connections are not simulated. Those of heartbeats and the log count as open, and any other call needs a new one.
+        // Connections are not simulated. Those of heartbeats, confirmations and the log count as open, and any other call needs a new one.
         let needs_connection = match payload {
-            Payload::Call { lane, .. } => !matches!(lane, Lane::Heartbeat | Lane::Log),
+            Payload::Call { lane, .. } => {
+                !matches!(lane, Lane::Heartbeat | Lane::Log | Lane::Confirmation)
+            }
             _ => matches!(payload, Payload::Ask { .. }),
         };
         let cannot_connect = fault == LastingFault::NoDescriptors

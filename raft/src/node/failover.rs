@@ -32,7 +32,7 @@ use crate::peer::consensus::WireVote;
 use crate::peer::messages::Witness;
 use crate::peer::transport::Lane;
 use crate::peer::wire::{Kind, Refusal};
-use crate::types::{LogId, NodeId, StoredLogId, Vote};
+use crate::types::{LogId, NodeId, StoredLogId, Vote, is_quorum};
 
 /// The steps in which a wait for the leader is counted.
 const TICK: Duration = Duration::from_millis(10);
@@ -229,14 +229,12 @@ impl Inner {
 /// longest log among them, so all of them can vote for it. Every witness picks the same node, so their votes are not
 /// split.
 fn successor(witnesses: &BTreeMap<NodeId, Witness>, groups: &[BTreeSet<NodeId>]) -> Option<NodeId> {
-    let is_majority = |voters: &BTreeSet<NodeId>| {
-        2 * witnesses.keys().filter(|id| voters.contains(id)).count() > voters.len()
-    };
     let (id, best) = witnesses.iter().max_by_key(|(id, witness)| {
         let last_log = witness.last_log.map(LogId::from);
         (last_log, witness.may_stand, Reverse(**id))
     })?;
-    (best.may_stand && groups.iter().all(is_majority)).then_some(*id)
+    let has_quorum = is_quorum(groups, |voter| witnesses.contains_key(voter));
+    (best.may_stand && has_quorum).then_some(*id)
 }
 
 #[cfg(test)]

@@ -184,12 +184,7 @@ impl Receiver {
                 let batch: ProposeBatch = read(body)?;
                 Ok(codec::encode(&node.propose_for_peer(batch.commands).await))
             }
-            Kind::ReadIndex => {
-                let index = node.read_index_as_leader().await;
-                // The follower waits until it has applied that.
-                node.commit_wanted.notify_waiters();
-                Ok(codec::encode(&index))
-            }
+            Kind::ReadIndex => Ok(codec::encode(&node.read_index_for_peer().await)),
             Kind::Status => Ok(report::encode(body, &node.own_status(), || node.report())),
             Kind::Control => {
                 let control: ControlRequest = read(body)?;

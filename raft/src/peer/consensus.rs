@@ -92,6 +92,18 @@ pub(crate) struct Append {
     leader_commit: Option<StoredLogId>,
 }
 
+impl Append {
+    /// A heartbeat that says nothing about the log. A follower accepts it unless it has a higher vote.
+    pub(crate) fn heartbeat(vote: Vote) -> Self {
+        Self {
+            vote: WireVote(vote),
+            prev_log_id: None,
+            entries: Vec::new(),
+            leader_commit: None,
+        }
+    }
+}
+
 impl From<AppendEntriesRequest<Types>> for Append {
     fn from(request: AppendEntriesRequest<Types>) -> Self {
         Self {

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -134,12 +134,33 @@ pub(crate) struct TestNetwork {
     /// Links on which connections are refused.
     pub(crate) refused: Mutex<BTreeSet<(NodeId, String)>>,
     pub(crate) frames: AtomicU64,
+    /// The bytes of the appends whose callers wait for an answer.
+    pub(crate) bytes_in_flight: AtomicUsize,
     /// How much longer large frames take.
     pub(crate) large_frames_ms: AtomicU64,
     /// How much longer every frame takes, each way.
     pub(crate) distance_ms: AtomicU64,
     /// Calls to this node take 100 ms longer each way.
     pub(crate) slow_node: AtomicU64,
+}
+
+/// Counts bytes as in flight until it is dropped.
+struct InFlight<'a> {
+    total: &'a AtomicUsize,
+    bytes: usize,
+}
+
+impl<'a> InFlight<'a> {
+    fn new(total: &'a AtomicUsize, bytes: usize) -> Self {
+        total.fetch_add(bytes, Ordering::SeqCst);
+        Self { total, bytes }
+    }
+}
+
+impl Drop for InFlight<'_> {
+    fn drop(&mut self) {
+        self.total.fetch_sub(self.bytes, Ordering::SeqCst);
+    }
 }
 
 /// One node's end of the network.
@@ -153,7 +174,7 @@ pub(crate) struct Endpoint {
 impl Transport for Endpoint {
     fn call<'a>(
         &'a self,
-        _lane: Lane,
+        lane: Lane,
         address: &'a str,
         frame: Bytes,
         timeout: Duration,
@@ -162,6 +183,8 @@ impl Transport for Endpoint {
             let is_own = address == place(self.from).peer;
             assert!(self.is_copy || !is_own, "no node calls itself");
             self.network.frames.fetch_add(1, Ordering::SeqCst);
+            let _in_flight = (lane == Lane::Log)
+                .then(|| InFlight::new(&self.network.bytes_in_flight, frame.len()));
             let lost = || TransportError::Lost(address.to_owned());
             let travel = async {
                 let larger_ms = if frame.len() < LARGE_FRAME_BYTES {

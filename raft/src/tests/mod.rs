@@ -11,6 +11,7 @@ mod join;
 mod lost_directory;
 mod other_clusters;
 mod peer_bytes;
+mod pipelining;
 mod probes;
 mod read_only;
 mod restore;
