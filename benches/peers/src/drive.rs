@@ -4,6 +4,7 @@
 //! warm-up; acknowledged bookings are recorded from the first request on, since all of them must be found afterwards.
 
 use std::future::Future;
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -45,6 +46,8 @@ pub(crate) trait Client: Send + 'static {
 pub(crate) struct Spans {
     pub(crate) warmup: Duration,
     pub(crate) window: Duration,
+    /// A client waits up to this long, at random, before each request.
+    pub(crate) max_pause: Duration,
 }
 
 #[derive(Debug, Default)]
@@ -81,7 +84,7 @@ pub(crate) async fn drive<C: Client>(
     let mut tasks = JoinSet::new();
     for (number, client) in (0..).zip(clients) {
         let fixture = Arc::clone(fixture);
-        tasks.spawn(one(client, cell, number, fixture, warm, until));
+        tasks.spawn(one(client, cell, number, fixture, warm, spans));
     }
     tokio::time::sleep_until(warm.into()).await;
     let before = cpu()?;
@@ -104,10 +107,15 @@ async fn one<C: Client>(
     number: u32,
     fixture: Arc<Fixture>,
     warm: Instant,
-    until: Instant,
+    spans: Spans,
 ) -> anyhow::Result<Driven> {
+    let until = warm + spans.window;
     let mut seen = Driven::default();
     for turn in 0.. {
+        if !spans.max_pause.is_zero() {
+            tokio::time::sleep(random_pause(spans.max_pause, number, turn)).await;
+        }
+
         let began = Instant::now();
         if began >= until || seen.unknown > MAX_FAILURES {
             break;
@@ -135,6 +143,14 @@ async fn one<C: Client>(
         }
     }
     Ok(seen)
+}
+
+/// The same for every store, so that all get the same load.
+fn random_pause(longest: Duration, client: u32, turn: u32) -> Duration {
+    let mut hasher = DefaultHasher::new();
+    (client, turn).hash(&mut hasher);
+    let [share, ..] = hasher.finish().to_le_bytes();
+    longest * u32::from(share) / u32::from(u8::MAX)
 }
 
 impl Driven {
@@ -260,6 +276,7 @@ mod tests {
         let spans = Spans {
             warmup: Duration::from_millis(500),
             window: Duration::from_millis(500),
+            max_pause: Duration::ZERO,
         };
         let fixture = Arc::new(Fixture::new(16));
         let began = Instant::now();

@@ -13,11 +13,12 @@
 //! Invariants: bounded in time by `--seconds` times the number of cells; no process outlives the run, unless this one is
 //! killed with SIGKILL; only loopback is listened on and connected to.
 //!
-//! Reads are measured apart, in [`reads`].
+//! Reads are measured apart, in [`reads`], and so are distant nodes, in [`distance`].
 //!
 //! Deliberately not here: open loops (`mesto load` has one), failures (`scripts/chaos` makes them).
 
 mod counter;
+mod distance;
 mod drive;
 mod endpoint;
 mod http;
@@ -26,6 +27,7 @@ mod peers;
 mod plan;
 mod procs;
 mod reads;
+mod relay;
 mod report;
 mod results;
 mod runner;
@@ -83,6 +85,8 @@ enum What {
     Run(Box<Run>),
     /// Measure reads, and write their report
     Reads(Box<ReadsRun>),
+    /// Measure with delayed links between the nodes, and write the report
+    Distance(Box<DistanceRun>),
     /// Write the report again from its numbers
     Report {
         /// The numbers of an earlier run
@@ -150,6 +154,7 @@ impl Common {
             data,
             root: self.root.canonicalize().context("the project's root")?,
             ports: self.ports,
+            round_trip: Duration::ZERO,
         })
     }
 }
@@ -190,6 +195,21 @@ struct ReadsRun {
     watchers: u32,
 }
 
+#[derive(Debug, clap::Args)]
+struct DistanceRun {
+    #[command(flatten)]
+    common: Common,
+    /// Seconds of each figure, after the warm-up
+    #[arg(long, default_value_t = 4, value_parser = clap::value_parser!(u64).range(1..=20))]
+    seconds: u64,
+    /// How often each figure is measured
+    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=9))]
+    rounds: u32,
+    /// The round trips between the nodes, in milliseconds
+    #[arg(long, value_delimiter = ',', value_name = "NUMBERS", default_value = "2,20", value_parser = clap::value_parser!(u64).range(0..=100))]
+    round_trips: Vec<u64>,
+}
+
 fn main() -> anyhow::Result<ExitCode> {
     let what = Arguments::parse().what;
     let runtime = tokio::runtime::Builder::new_multi_thread()
@@ -201,6 +221,7 @@ fn main() -> anyhow::Result<ExitCode> {
         match what {
             What::Run(run) => interruptible(measure_all(&run)).await,
             What::Reads(run) => interruptible(measure_reads(&run)).await,
+            What::Distance(run) => interruptible(measure_distances(&run)).await,
             What::Report { json, out } => {
                 report::write(&report::read(&json)?, &out)?;
                 Ok(ExitCode::SUCCESS)
@@ -250,10 +271,36 @@ async fn measure_reads(run: &ReadsRun) -> anyhow::Result<ExitCode> {
     let spans = Spans {
         warmup: WARMUP,
         window: Duration::from_secs(run.seconds),
+        max_pause: Duration::ZERO,
     };
     let measured = reads::measure(&place, machine, spans, &run.clients, run.watchers).await?;
     report::write_reads(&measured, &run.common.out)?;
     eprintln!("the report is {}/bench-reads.md", run.common.out.display());
+    Ok(ExitCode::SUCCESS)
+}
+
+async fn measure_distances(run: &DistanceRun) -> anyhow::Result<ExitCode> {
+    procs::allow_open_files(OPEN_FILES)?;
+    let place = run.common.place()?;
+    let machine = machine::look(&place.data, &run.common.commit);
+    let spans = Spans {
+        warmup: WARMUP,
+        window: Duration::from_secs(run.seconds),
+        max_pause: Duration::ZERO,
+    };
+    let round_trips: Vec<_> = run
+        .round_trips
+        .iter()
+        .copied()
+        .map(Duration::from_millis)
+        .collect();
+
+    let measured = distance::measure(&place, machine, spans, &round_trips, run.rounds).await?;
+    report::write_distances(&measured, &run.common.out)?;
+    eprintln!(
+        "the report is {}/bench-distance.md",
+        run.common.out.display()
+    );
     Ok(ExitCode::SUCCESS)
 }
 
@@ -336,6 +383,7 @@ impl Plan {
             spans: Spans {
                 warmup,
                 window: Duration::from_secs(seconds),
+                max_pause: Duration::ZERO,
             },
             place: run.common.place()?,
             commit: run.common.commit.clone(),

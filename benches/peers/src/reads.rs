@@ -267,11 +267,8 @@ impl Halls {
             self.date
         );
         let clients = in_turn(&self.addresses, number).map(|address| Reader {
-            http: Http::new(address),
-            path: path.clone(),
-            token: self.reader.clone(),
             again: look.again,
-            has: None,
+            ..Reader::new(address, &path, &self.reader)
         });
         let clients: Vec<Reader> = clients.collect();
         let pids = cluster.pids()?;
@@ -350,13 +347,25 @@ fn booking(date: &str, desk: &str, [from, to]: [&str; 2]) -> Value {
     })
 }
 
-/// Asks for a day.
-struct Reader {
+/// Asks for one path again and again.
+pub(crate) struct Reader {
     http: Http,
     path: String,
     token: String,
     again: bool,
     has: Option<String>,
+}
+
+impl Reader {
+    pub(crate) fn new(address: &str, path: &str, token: &str) -> Self {
+        Self {
+            http: Http::new(address),
+            path: path.to_owned(),
+            token: token.to_owned(),
+            again: false,
+            has: None,
+        }
+    }
 }
 
 impl Client for Reader {

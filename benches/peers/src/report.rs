@@ -7,6 +7,7 @@ use anyhow::Context as _;
 use minijinja::{Environment, UndefinedBehavior, Value, context};
 use serde::Serialize;
 
+use crate::distance::Distances;
 use crate::reads::Reads;
 use crate::results::Results;
 
@@ -21,6 +22,11 @@ pub(crate) fn write(results: &Results, folder: &Path) -> anyhow::Result<()> {
 /// Writes `bench-reads.md` and `bench-reads.json` below `folder`.
 pub(crate) fn write_reads(reads: &Reads, folder: &Path) -> anyhow::Result<()> {
     save(folder, "bench-reads", reads, reads_page)
+}
+
+/// Writes `bench-distance.md` and `bench-distance.json` below `folder`.
+pub(crate) fn write_distances(distances: &Distances, folder: &Path) -> anyhow::Result<()> {
+    save(folder, "bench-distance", distances, distances_page)
 }
 
 /// Reads the results of an earlier run.
@@ -52,6 +58,10 @@ fn peers_page(results: &Results) -> anyhow::Result<String> {
 
 fn reads_page(reads: &Reads) -> anyhow::Result<String> {
     render(include_str!("../templates/reads.md.j2"), reads)
+}
+
+fn distances_page(distances: &Distances) -> anyhow::Result<String> {
+    render(include_str!("../templates/distance.md.j2"), distances)
 }
 
 fn render(template: &str, values: impl Serialize) -> anyhow::Result<String> {

@@ -15,6 +15,7 @@ use crate::endpoint::Audit;
 use crate::http::{Http, Request};
 use crate::plan::{Booking, Cell, Way};
 use crate::procs::{cpu_of, own_cpu};
+use crate::reads::Reader;
 use crate::results::About;
 
 const STORED_METRIC: &str = "mesto_state";
@@ -52,6 +53,49 @@ impl Mesto {
         mesto.prepared = Some(prepared);
         Ok(mesto)
     }
+
+    pub(crate) async fn clients_of_follower(
+        &mut self,
+        count: u32,
+    ) -> anyhow::Result<Vec<MestoClient>> {
+        let follower = self.cluster.follower().await?;
+        self.clients_at(&[follower], count).await
+    }
+
+    /// Clients that ask a follower for the space, which is a small linearizable read.
+    pub(crate) async fn readers_of_follower(&mut self, count: u32) -> anyhow::Result<Vec<Reader>> {
+        let follower = self.cluster.follower().await?;
+        let prepared = self.prepared.as_mut().context("there is no fixture yet")?;
+        let tokens = prepared.tokens(&follower).await?;
+
+        let reader = |token: &String| Reader::new(&follower, "/api/v1/spaces/peers", token);
+        Ok(in_turn(&tokens, count).map(reader).collect())
+    }
+
+    async fn clients_at(
+        &mut self,
+        targets: &[String],
+        count: u32,
+    ) -> anyhow::Result<Vec<MestoClient>> {
+        let leader = self.cluster.leader().await?;
+        let prepared = self.prepared.as_mut().context("there is no fixture yet")?;
+        let shared = Arc::new(Shared {
+            desks: prepared.desks.clone(),
+            tokens: prepared.tokens(&leader).await?,
+            instants: prepared.instants.clone(),
+        });
+
+        self.cells += 1;
+        let clients = in_turn(targets, count).zip(0..);
+        Ok(clients
+            .map(|(address, client): (_, u32)| MestoClient {
+                http: Http::new(address),
+                shared: Arc::clone(&shared),
+                keys: format!("peers-{}-{client}", self.cells),
+                sent: 0,
+            })
+            .collect())
+    }
 }
 
 impl Peer for Mesto {
@@ -72,27 +116,11 @@ impl Peer for Mesto {
     }
 
     async fn clients(&mut self, cell: Cell) -> anyhow::Result<Vec<MestoClient>> {
-        let leader = self.cluster.leader().await?;
-        let prepared = self.prepared.as_mut().context("there is no fixture yet")?;
-        let shared = Arc::new(Shared {
-            desks: prepared.desks.clone(),
-            tokens: prepared.tokens(&leader).await?,
-            instants: prepared.instants.clone(),
-        });
-        self.cells += 1;
         let targets = match cell.way {
-            Way::Leader => vec![leader],
+            Way::Leader => vec![self.cluster.leader().await?],
             Way::All => self.cluster.addresses(),
         };
-        let clients = in_turn(&targets, cell.clients).zip(0..);
-        Ok(clients
-            .map(|(address, client): (_, u32)| MestoClient {
-                http: Http::new(address),
-                shared: Arc::clone(&shared),
-                keys: format!("peers-{}-{client}", self.cells),
-                sent: 0,
-            })
-            .collect())
+        self.clients_at(&targets, cell.clients).await
     }
 
     fn cpu(&self) -> anyhow::Result<(Duration, Duration)> {

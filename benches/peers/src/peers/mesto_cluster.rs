@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 use std::process::Command;
+use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use serde_json::Value;
@@ -9,6 +10,7 @@ use serde_json::Value;
 use super::Place;
 use crate::counter::SyncCounter;
 use crate::procs::run;
+use crate::relay::Relay;
 
 const NODES: u16 = 3;
 
@@ -19,19 +21,46 @@ pub(crate) struct MestoCluster {
     data: PathBuf,
     ports: u16,
     counter: SyncCounter,
+    relays: Vec<Relay>,
 }
 
 impl MestoCluster {
     pub(crate) async fn start(place: &Place) -> anyhow::Result<Self> {
-        let cluster = Self {
+        let mut cluster = Self {
             script: place.root.join("scripts/cluster"),
             data: place.folder("mesto"),
             ports: place.ports,
             counter: SyncCounter::new(&place.folder("mesto-syncs"))?,
+            relays: Vec::new(),
         };
         std::fs::create_dir_all(&cluster.data)?;
         cluster.up(&["--fresh"]).await?;
+        if !place.round_trip.is_zero() {
+            cluster.delay_links(place.round_trip).await?;
+        }
         Ok(cluster)
+    }
+
+    /// Puts a relay at each node's peer address, and restarts the nodes behind them.
+    async fn delay_links(&mut self, round_trip: Duration) -> anyhow::Result<()> {
+        run(self.command(&["down"])).await?;
+
+        let path = self.data.join("cluster.toml");
+        let mut text = std::fs::read_to_string(&path).context("the configuration")?;
+        for node in 1..=NODES {
+            let peer_port = self.ports + 10 + node;
+            let listen_port = peer_port + 10;
+            let peer = format!("peer = \"127.0.0.1:{peer_port}\"\n");
+            ensure!(text.contains(&peer), "the configuration has no {peer}");
+
+            let both = format!("{peer}peer_listen = \"127.0.0.1:{listen_port}\"\n");
+            text = text.replace(&peer, &both);
+            self.relays
+                .push(Relay::start(peer_port, listen_port, round_trip)?);
+        }
+        std::fs::write(&path, text)?;
+
+        self.up(&[]).await
     }
 
     async fn up(&self, more: &[&str]) -> anyhow::Result<()> {
@@ -87,6 +116,16 @@ impl MestoCluster {
         let at = usize::try_from(leader)?.checked_sub(1);
         let address = at.and_then(|at| self.addresses().into_iter().nth(at));
         address.context("a leader that is no node")
+    }
+
+    /// Where a follower serves clients.
+    pub(crate) async fn follower(&self) -> anyhow::Result<String> {
+        let leader = self.leader().await?;
+        let follower = self
+            .addresses()
+            .into_iter()
+            .find(|address| *address != leader);
+        follower.context("Mesto has no follower")
     }
 
     pub(crate) fn operator(&self) -> anyhow::Result<String> {

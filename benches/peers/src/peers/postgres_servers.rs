@@ -13,6 +13,7 @@ use super::{Place, READY_LIMIT};
 use crate::counter::SyncCounter;
 use crate::plan::Fixture;
 use crate::procs::{Account, Server, cpu_of, run, stop_all, until};
+use crate::relay::Relay;
 
 /// The database owner. It has no password, because the server listens on loopback and lives only as long as the run.
 const OWNER: &str = "peers";
@@ -70,6 +71,8 @@ pub(super) struct Servers {
     servers: Vec<Server>,
     counter: SyncCounter,
     ports: Vec<u16>,
+    /// Between the standbys and the primary.
+    relay: Option<Relay>,
     pub(super) version: String,
 }
 
@@ -94,14 +97,21 @@ impl Servers {
             servers: Vec::new(),
             counter: SyncCounter::new(&place.folder(&format!("{name}-syncs")))?,
             ports,
+            relay: None,
             version: String::new(),
         };
         house.make_primary(all.ports[0]).await?;
         all.servers.push(house.start("primary", &all.counter)?);
         all.wait_for("PostgreSQL answers", "SELECT true").await?;
+
+        let mut origin = all.primary();
+        if !place.round_trip.is_zero() {
+            origin = place.ports + 11;
+            all.relay = Some(Relay::start(origin, all.primary(), place.round_trip)?);
+        }
         for (at, standby) in STANDBYS.iter().enumerate() {
             let port = all.ports[at + 1];
-            house.make_standby(standby, all.ports[0], port).await?;
+            house.make_standby(standby, origin, port).await?;
             all.servers.push(house.start(standby, &all.counter)?);
         }
         all.prepare(fixture).await?;
