@@ -20,39 +20,11 @@ pub(crate) const MAX_BATCH_COMMANDS: usize = 512;
 /// The most bytes in one batch, unless a single command is longer.
 pub(crate) const MAX_BATCH_BYTES: usize = 1 << 20;
 
-/// When a batch may follow those that are on their way.
-#[derive(Clone, Copy)]
-pub(crate) struct Pipelining {
-    /// The slots of the window on loopback.
-    base_slots: usize,
-    /// A batch of this many commands takes all of those slots, and a smaller one takes one.
-    large_batch: Option<usize>,
-}
-
-impl Pipelining {
-    /// Into the log. Overlapping hides the time of a slow disk while there are few commands. With many it only splits them over
-    /// more syncs: 40 % more with 256 clients, at no higher rate.
-    pub(crate) const LOG: Self = Self {
-        base_slots: 3,
-        large_batch: Some(32),
-    };
-    /// For forwarding to the leader, which batches the commands again.
-    pub(crate) const FORWARD: Self = Self {
-        base_slots: 3,
-        large_batch: None,
-    };
-
-    fn load_of(self, batch: &[Submission]) -> Load {
-        let is_large = self.large_batch.is_some_and(|large| batch.len() >= large);
-        let sizes = batch
-            .iter()
-            .map(|submission| submission.command.bytes.len());
-        Load {
-            slots: if is_large { self.base_slots } else { 1 },
-            bytes: sizes.sum(),
-        }
-    }
-}
+/// How many batches are on their way into the log at once, on loopback and a fast disk. Overlapping would only split the commands
+/// over more messages and syncs there: with three, the bookings of four clients take a quarter more syncs.
+pub(crate) const LOG_SLOTS: usize = 1;
+/// The same for forwarding to the leader, which batches the commands again.
+pub(crate) const FORWARD_SLOTS: usize = 3;
 
 pub(crate) struct Submission {
     pub(crate) command: TracedCommand,
@@ -110,22 +82,28 @@ impl Queue {
 }
 
 /// Makes a queue of at most `capacity` commands, and the task that passes its batches to `send` until every [`Queue`] is gone.
-/// `network_time` tells how long a batch spends on the network.
+/// `round_trip` tells how long a batch waits for the network and the disk.
 pub(crate) fn batcher<Sent: Future<Output = ()>>(
     capacity: usize,
-    pipelining: Pipelining,
-    network_time: impl Fn() -> Duration,
+    base_slots: usize,
+    round_trip: impl Fn() -> Duration,
     send: impl Fn(Vec<Submission>) -> Sent,
 ) -> (Queue, impl Future<Output = ()>) {
     let (sender, receiver) = mpsc::channel(capacity);
 
-    let slots = move || window::slots(pipelining.base_slots, network_time());
+    let slots = move || window::slots(base_slots, round_trip());
     let start = move |first, waiting: &mut mpsc::Receiver<Submission>| {
         let batch = gather(first, waiting);
         if batch.is_empty() {
             return None;
         }
-        Some((pipelining.load_of(&batch), send(batch)))
+
+        let sizes = batch.iter().map(|queued| queued.command.bytes.len());
+        let load = Load {
+            slots: 1,
+            bytes: sizes.sum(),
+        };
+        Some((load, send(batch)))
     };
 
     let run = window::send_in_batches(receiver, slots, start);
@@ -167,27 +145,13 @@ mod tests {
 
     type Sizes = Arc<Mutex<Vec<usize>>>;
 
-    const ONE_BY_ONE: Pipelining = Pipelining {
-        base_slots: 1,
-        large_batch: None,
-    };
-
-    fn recorder(capacity: usize, pipelining: Pipelining, gate: &Arc<Semaphore>) -> (Queue, Sizes) {
-        distant_recorder(capacity, pipelining, Duration::ZERO, gate)
-    }
-
-    fn distant_recorder(
-        capacity: usize,
-        pipelining: Pipelining,
-        network_time: Duration,
-        gate: &Arc<Semaphore>,
-    ) -> (Queue, Sizes) {
+    fn recorder(capacity: usize, round_trip: Duration, gate: &Arc<Semaphore>) -> (Queue, Sizes) {
         let sizes = Sizes::default();
         let (recorded, gate) = (Arc::clone(&sizes), Arc::clone(gate));
         let (queue, run) = batcher(
             capacity,
-            pipelining,
-            move || network_time,
+            LOG_SLOTS,
+            move || round_trip,
             move |batch: Vec<Submission>| {
                 let (recorded, gate) = (Arc::clone(&recorded), Arc::clone(&gate));
                 async move {
@@ -212,7 +176,7 @@ mod tests {
     #[tokio::test]
     async fn commands_that_arrive_meanwhile_form_one_batch() {
         let gate = Arc::new(Semaphore::new(0));
-        let (queue, sizes) = recorder(100, ONE_BY_ONE, &gate);
+        let (queue, sizes) = recorder(100, Duration::ZERO, &gate);
         let first = queue.put(traced(b"a")).expect("room");
         while sizes.lock().expect("no panic holds it").is_empty() {
             tokio::task::yield_now().await;
@@ -239,30 +203,12 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn large_batch_blocks_the_next_until_it_completes() {
-        let gate = Arc::new(Semaphore::new(0));
-        let (queue, sizes) = recorder(100, Pipelining::LOG, &gate);
-        // A paused clock goes on only when no task can.
-        let settle = || tokio::time::sleep(Duration::from_secs(1));
-        for commands in [31, 32, 1, 1] {
-            for _ in 0..commands {
-                queue.put(traced(b"a")).expect("room");
-            }
-            settle().await;
-        }
-        assert_eq!(*sizes.lock().expect("no panic holds it"), [31, 32]);
-        gate.add_permits(2);
-        settle().await;
-        assert_eq!(*sizes.lock().expect("no panic holds it"), [31, 32, 2]);
-    }
-
-    #[tokio::test(start_paused = true)]
     async fn batches_in_flight_are_bounded_in_count_and_in_bytes() {
         static MEBIBYTE: [u8; 1 << 20] = [0; 1 << 20];
 
         for (command, expected) in [(&b"a"[..], window::MAX_SLOTS), (&MEBIBYTE, 4)] {
             let gate = Arc::new(Semaphore::new(0));
-            let (queue, sizes) = distant_recorder(100, Pipelining::LOG, Duration::MAX, &gate);
+            let (queue, sizes) = recorder(100, Duration::MAX, &gate);
             for _ in 0..100 {
                 queue.put(traced(command)).expect("room");
                 tokio::time::sleep(Duration::from_millis(1)).await;
@@ -274,7 +220,7 @@ mod tests {
     #[tokio::test]
     async fn a_withdrawn_command_is_never_sent_and_a_full_queue_refuses() {
         let gate = Arc::new(Semaphore::new(0));
-        let (queue, sizes) = recorder(2, ONE_BY_ONE, &gate);
+        let (queue, sizes) = recorder(2, Duration::ZERO, &gate);
         let sent = queue.put(traced(b"a")).expect("room");
         while sizes.lock().expect("no panic holds it").is_empty() {
             tokio::task::yield_now().await;

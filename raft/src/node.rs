@@ -61,6 +61,7 @@ use self::receiver::Receiver;
 use crate::app::{App, Clock};
 use crate::blocking::Blocking;
 use crate::group_commit::Queue;
+use crate::health::disk_speed::DiskTimer;
 use crate::log_compaction::LogRetention;
 use crate::log_store::completed;
 use crate::peer::client::Peers;
@@ -117,6 +118,7 @@ pub(crate) struct Inner {
     snapshots: Arc<Snapshots>,
     pub(crate) blocking: Blocking,
     log: Log,
+    disk_timer: Arc<Mutex<DiskTimer>>,
     pub(crate) state: State,
     pub(crate) progress: Arc<Progress>,
     peers: Peers,
@@ -268,14 +270,16 @@ impl Inner {
         }
     }
 
-    /// How long a write or a read from this node spends on the network: to the leader, and from there to a majority.
-    fn network_time(&self) -> Duration {
+    /// The least time of a write from this node: to the leader, from there to a majority, and one sync.
+    fn round_trip(&self) -> Duration {
         let round_trips = &self.peers.round_trips;
         let to_leader = self.leader().map(|leader| round_trips.to(leader));
 
-        // This node's own distance from a majority stands in for the leader's.
+        // This node's own distance from a majority, and its own disk, stand in for the leader's.
         let to_majority = round_trips.to_majority(self.membership().voter_ids());
-        to_leader.unwrap_or_default() + to_majority
+        let sync = self.disk_timer.lock().speed().shortest;
+
+        to_leader.unwrap_or_default() + to_majority + sync
     }
 
     fn member(&self, id: NodeId) -> Option<Member> {

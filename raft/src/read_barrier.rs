@@ -47,14 +47,14 @@ impl Barrier {
 }
 
 /// Makes a barrier whose rounds are run by `round`, and the task that runs them until every [`Barrier`] is gone.
-/// `network_time` tells how long a round spends on the network.
+/// `round_trip` tells how long a round takes.
 pub(crate) fn barrier<Round: Future<Output = ReadIndex>>(
-    network_time: impl Fn() -> Duration,
+    round_trip: impl Fn() -> Duration,
     round: impl Fn() -> Round,
 ) -> (Barrier, impl Future<Output = ()>) {
     let (sender, receiver) = mpsc::channel(MAX_WAITING);
 
-    let slots = move || window::slots(BASE_SLOTS, network_time());
+    let slots = move || window::slots(BASE_SLOTS, round_trip());
     let start = move |first, waiting: &mut mpsc::Receiver<Reader>| {
         let mut readers = vec![first];
         while let Ok(reader) = waiting.try_recv() {

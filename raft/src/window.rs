@@ -1,7 +1,7 @@
 //! The window of a pipeline: how much may be sent before the first answer has come.
 //!
 //! On loopback an answer comes almost at once, and a small window makes requests gather into large batches, which are cheaper.
-//! Between distant nodes a request would wait for most of a round trip that way. So a window grows with the round trip.
+//! Between distant nodes or on slow disks, a request would wait for most of a round trip that way. So a window grows with the round trip.
 
 use std::ops::{AddAssign, SubAssign};
 use std::time::Duration;
@@ -11,15 +11,16 @@ use futures_util::stream::FuturesUnordered;
 use tokio::sync::mpsc;
 
 /// The most slots of a window.
-pub(crate) const MAX_SLOTS: usize = 48;
+pub(crate) const MAX_SLOTS: usize = 32;
 /// Nothing more is sent while this many bytes are in flight.
 pub(crate) const MAX_BYTES: usize = 4 << 20;
-/// A window has one more slot for each such part of the round trip. That is about the longest wait for a slot.
-const SLOT_TIME: Duration = Duration::from_millis(1);
 
-/// The slots of a window that has `base_slots` on loopback.
+/// The slots of a window whose answers take `round_trip`. Below a millisecond it has `base_slots`.
+///
+/// Each request costs processor time on every node, so the window grows only with the square root: by 4 slots at 2 ms, and by 13 at
+/// 20 ms. A slot is then free every 0.4 ms and every 1.4 ms.
 pub(crate) fn slots(base_slots: usize, round_trip: Duration) -> usize {
-    let extra = round_trip.as_micros() / SLOT_TIME.as_micros();
+    let extra = (9 * round_trip.as_millis()).isqrt();
     let extra = usize::try_from(extra).unwrap_or(MAX_SLOTS);
     base_slots.saturating_add(extra).min(MAX_SLOTS)
 }
@@ -90,7 +91,8 @@ mod tests {
     #[test]
     fn a_window_grows_with_the_round_trip_up_to_its_limit() {
         assert_eq!(slots(3, Duration::from_micros(200)), 3);
-        assert_eq!(slots(3, Duration::from_millis(20)), 23);
+        assert_eq!(slots(3, Duration::from_millis(2)), 7);
+        assert_eq!(slots(3, Duration::from_millis(20)), 16);
         assert_eq!(slots(3, Duration::MAX), MAX_SLOTS);
     }
 }

@@ -25,7 +25,7 @@ use super::tasks::{
 };
 use super::upgrade::finish_raises;
 use super::{Inner, Node, NodeParts, StartError};
-use crate::group_commit::{Pipelining, Queue, Submission, batcher};
+use crate::group_commit::{FORWARD_SLOTS, LOG_SLOTS, Queue, Submission, batcher};
 use crate::history::History;
 use crate::identity::{Identity, set_state_format};
 use crate::log_compaction::LogRetention;
@@ -115,13 +115,18 @@ impl Node {
 
         let capacity = parts.tuning.max_waiting_commands;
         let own = Arc::new(OnceLock::<Weak<Inner>>::new());
-        let (local, run_local) = queue(capacity, Pipelining::LOG, Arc::clone(&own), write_batch);
+        let (local, run_local) = queue(capacity, LOG_SLOTS, Arc::clone(&own), write_batch);
         let forward = |inner: Arc<Inner>, batch| async move { inner.forward(batch).await };
-        let (remote, run_remote) = queue(capacity, Pipelining::FORWARD, Arc::clone(&own), forward);
+        let (remote, run_remote) = queue(capacity, FORWARD_SLOTS, Arc::clone(&own), forward);
         let (reads, run_reads) = reader(Arc::clone(&own));
 
         let clones = Clones::new();
-        let records = probes::Records::new(parts.id, clones.incarnation, timing, disk_timer);
+        let records = probes::Records::new(
+            parts.id,
+            clones.incarnation,
+            timing,
+            Arc::clone(&disk_timer),
+        );
         let inner = Arc::new(Inner {
             raft,
             app: parts.app,
@@ -129,6 +134,7 @@ impl Node {
             snapshots: Arc::clone(&snapshots),
             blocking: parts.blocking,
             log,
+            disk_timer,
             state,
             progress: Arc::clone(&progress),
             peers,
@@ -196,15 +202,15 @@ impl Node {
 
 fn queue<Sent: Future<Output = ()> + Send + 'static>(
     capacity: usize,
-    pipelining: Pipelining,
+    base_slots: usize,
     own: Arc<OnceLock<Weak<Inner>>>,
     send: fn(Arc<Inner>, Vec<Submission>) -> Sent,
 ) -> (Queue, impl Future<Output = ()> + Send + 'static) {
-    let network_time = network_time(Arc::clone(&own));
+    let round_trip = round_trip(Arc::clone(&own));
     batcher(
         capacity,
-        pipelining,
-        network_time,
+        base_slots,
+        round_trip,
         move |batch: Vec<Submission>| {
             let inner = own.get().and_then(Weak::upgrade);
             async move {
@@ -218,7 +224,7 @@ fn queue<Sent: Future<Output = ()> + Send + 'static>(
 }
 
 fn reader(own: Arc<OnceLock<Weak<Inner>>>) -> (Barrier, impl Future<Output = ()> + Send + 'static) {
-    barrier(network_time(Arc::clone(&own)), move || {
+    barrier(round_trip(Arc::clone(&own)), move || {
         let inner = own.get().and_then(Weak::upgrade);
         async move {
             match inner {
@@ -229,9 +235,9 @@ fn reader(own: Arc<OnceLock<Weak<Inner>>>) -> (Barrier, impl Future<Output = ()>
     })
 }
 
-fn network_time(own: Arc<OnceLock<Weak<Inner>>>) -> impl Fn() -> Duration {
+fn round_trip(own: Arc<OnceLock<Weak<Inner>>>) -> impl Fn() -> Duration {
     move || {
         let inner = own.get().and_then(Weak::upgrade);
-        inner.map_or(Duration::ZERO, |inner| inner.network_time())
+        inner.map_or(Duration::ZERO, |inner| inner.round_trip())
     }
 }

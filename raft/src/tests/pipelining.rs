@@ -81,7 +81,7 @@ async fn a_leader_that_is_cut_off_confirms_no_read_although_its_lease_lasts() {
 
 #[tokio::test(start_paused = true)]
 async fn a_follower_that_does_not_answer_costs_the_leader_one_window() {
-    const COMMAND_BYTES: usize = 256 << 10;
+    const COMMAND_BYTES: usize = 512 << 10;
 
     let (cluster, leader) = distant().await;
     let silent = cluster.any_but(leader);
@@ -90,7 +90,7 @@ async fn a_follower_that_does_not_answer_costs_the_leader_one_window() {
     // The register ignores a command that begins with a space.
     let command = Bytes::from(vec![b' '; COMMAND_BYTES]);
     let mut most_bytes = 0;
-    for _ in 0..64 {
+    for _ in 0..32 {
         let proposal = cluster.nodes[&leader].propose(command.clone(), PATIENCE, "test");
         proposal.await.expect("the other follower answers");
         most_bytes = most_bytes.max(cluster.network.bytes_in_flight.load(Ordering::SeqCst));
