@@ -64,6 +64,15 @@ impl Upgrade {
         self.settle(&format!("node {id} leads")).await;
     }
 
+    /// Kills the leader, and starts it again once the other two have elected another.
+    async fn kill_leader(&mut self, id: u64, binary: &Path) {
+        self.lead(id).await;
+        self.cluster.kill(id);
+        let successor = self.cluster.leader().await;
+        eprintln!("node {successor} leads after node {id} was killed");
+        self.start(id, binary).await;
+    }
+
     fn assert_format(&self, format: u32) {
         assert_format(&self.cluster.done(&["cluster", "status", "--json"]), format);
     }
@@ -142,10 +151,14 @@ async fn released_nodes_are_upgraded_under_load() {
         began,
     };
 
-    // Each binary leads the other, and each is stopped both as leader and as follower.
+    // Each binary leads the other, and each is stopped both as leader and as follower, and killed as leader.
     upgrade.lead(2).await;
     upgrade.roll(1, &new).await;
+    upgrade.kill_leader(2, &old).await;
+    upgrade.kill_leader(1, &new).await;
+    upgrade.lead(2).await;
     upgrade.roll(2, &new).await;
+    upgrade.kill_leader(1, &new).await;
     upgrade.lead(3).await;
     upgrade.assert_upgrade_refused(3);
     upgrade.lead(1).await;
