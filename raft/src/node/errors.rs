@@ -74,9 +74,9 @@ pub(super) fn refused(error: &RaftError<Types, ClientWriteError<Types>>) -> Cont
     };
     ControlError::Refused(match why {
         ChangeMembershipError::EmptyMembership(_) => "the last voter cannot be removed".to_owned(),
-        ChangeMembershipError::InProgress(_) | ChangeMembershipError::UncommittedLeaderLog(_) => {
-            CHANGE_UNDER_WAY.to_owned()
-        }
+        ChangeMembershipError::InProgress(_) => CHANGE_UNDER_WAY.to_owned(),
+        // A new leader has yet to commit its first entry. Nothing was appended, so the caller tries again.
+        ChangeMembershipError::UncommittedLeaderLog(_) => return ControlError::NoLeader,
         other => other.to_string(),
     })
 }
