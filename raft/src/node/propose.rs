@@ -21,7 +21,7 @@ use crate::peer::client::CallError;
 use crate::peer::messages::{Outcome, ProposeBatch, TracedCommand};
 use crate::peer::transport::Lane;
 use crate::peer::wire::Kind;
-use crate::types::{Command, Member, NodeId};
+use crate::types::{Command, Member, NodeId, Vote};
 
 /// The most that one command may take, in bytes; below what one record of the log may.
 pub const MAX_COMMAND_BYTES: usize = 512 << 10;
@@ -57,7 +57,6 @@ impl Node {
             bytes: command,
         };
         let end = Instant::now() + deadline;
-        let mut server = self.inner.raft.server_metrics();
         let mut uncertain = false;
         loop {
             if self.has_lost_directory() {
@@ -67,6 +66,7 @@ impl Node {
                     ProposeError::DirectoryLost
                 });
             }
+            let vote = self.inner.vote();
             match self.inner.submit(&command, end, true).await {
                 Outcome::Applied { index, reply } => return Ok(Decided { index, reply }),
                 Outcome::Overloaded if uncertain => return Err(ProposeError::Unknown),
@@ -82,7 +82,8 @@ impl Node {
                     ProposeError::NoLeader
                 });
             }
-            if let Ok(Err(_)) = tokio::time::timeout(pause, server.changed()).await {
+            if let Ok(false) = tokio::time::timeout(pause, self.inner.await_other_vote(vote)).await
+            {
                 // Consensus has ended, so there is nothing more to wait for.
                 return Err(if uncertain {
                     ProposeError::Unknown
@@ -95,6 +96,18 @@ impl Node {
 }
 
 impl Inner {
+    /// Waits until this node's vote is another than `known`, as it is for a new leader. Returns `false` if consensus has ended.
+    async fn await_other_vote(&self, known: Vote) -> bool {
+        // The metrics also change with every message from the leader.
+        let mut server = self.raft.server_metrics();
+        while server.borrow_and_update().vote == known {
+            if server.changed().await.is_err() {
+                return false;
+            }
+        }
+        true
+    }
+
     /// One try: into the log where this node leads, to the leader where it may be forwarded.
     async fn submit(&self, command: &TracedCommand, end: Instant, may_forward: bool) -> Outcome {
         let queue = match self.route() {

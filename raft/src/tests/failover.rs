@@ -179,3 +179,27 @@ async fn distant_peers_and_slow_disks_cause_no_election() {
         assert_eq!(cluster.nodes[&leader].vitals().term, term, "seed {seed}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_follower_that_cannot_forward_pauses_between_tries_although_it_hears_the_leader() {
+    let (cluster, leader) = settled(3, 1).await;
+    let follower = cluster.any_but(leader);
+    let link = (follower, address(leader));
+    cluster.network.refused.lock().insert(link);
+    cluster.network.forward_frames.store(0, Ordering::SeqCst);
+
+    let refused = cluster.nodes[&follower].propose("desk=b".into(), Duration::from_secs(1), "test");
+    let busy = async {
+        loop {
+            cluster.propose(leader, "desk=a").await;
+        }
+    };
+    tokio::select! {
+        refused = refused => assert!(refused.is_err()),
+        () = busy => {}
+    }
+
+    // Fifty tries at the most, and the probes of three nodes.
+    let frames = cluster.network.forward_frames.load(Ordering::SeqCst);
+    assert!(frames < 100, "{frames}");
+}

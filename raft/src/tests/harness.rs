@@ -134,6 +134,7 @@ pub(crate) struct TestNetwork {
     /// Links on which connections are refused.
     pub(crate) refused: Mutex<BTreeSet<(NodeId, String)>>,
     pub(crate) frames: AtomicU64,
+    pub(crate) forward_frames: AtomicU64,
     /// The bytes of the appends whose callers wait for an answer.
     pub(crate) bytes_in_flight: AtomicUsize,
     /// How much longer large frames take.
@@ -183,6 +184,9 @@ impl Transport for Endpoint {
             let is_own = address == place(self.from).peer;
             assert!(self.is_copy || !is_own, "no node calls itself");
             self.network.frames.fetch_add(1, Ordering::SeqCst);
+            if lane == Lane::Forward {
+                self.network.forward_frames.fetch_add(1, Ordering::SeqCst);
+            }
             let _in_flight = (lane == Lane::Log)
                 .then(|| InFlight::new(&self.network.bytes_in_flight, frame.len()));
             let lost = || TransportError::Lost(address.to_owned());
