@@ -60,6 +60,7 @@ pub use tuning::Tuning;
 use self::receiver::Receiver;
 use crate::app::{App, Clock};
 use crate::blocking::Blocking;
+use crate::format::PIPELINE_FORMAT;
 use crate::group_commit::Queue;
 use crate::health::disk_speed::DiskTimer;
 use crate::log_compaction::LogRetention;
@@ -272,6 +273,11 @@ impl Inner {
 
     /// The least time of a write from this node: to the leader, from there to a majority, and one sync.
     fn round_trip(&self) -> Duration {
+        // Calls would only queue up at a follower that answers one at a time.
+        if self.peers.identity.format() < PIPELINE_FORMAT {
+            return Duration::ZERO;
+        }
+
         let round_trips = &self.peers.round_trips;
         let to_leader = self.leader().map(|leader| round_trips.to(leader));
 
