@@ -5,7 +5,7 @@ mod replication;
 
 use std::future::Future;
 use std::ops::RangeInclusive;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -13,7 +13,6 @@ use futures_util::future::BoxFuture;
 use futures_util::stream::{BoxStream, Stream};
 use mesto_storage::Engine;
 use openraft::alias::SnapshotOf;
-use openraft::async_runtime::watch::WatchReceiver;
 use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::{
     Backoff, RPCOption, RaftNetworkFactory, RaftNetworkV2, stream_append_sequential,
@@ -49,9 +48,6 @@ const SNAPSHOT_PROBE_TIMEOUT: Duration = Duration::from_secs(2);
 /// The pause after a snapshot file could not be written doubles within these bounds. Each try on a nearly full disk fills it for a moment.
 const WRITE_PAUSES: RangeInclusive<Duration> = Duration::from_secs(5)..=Duration::from_secs(80);
 
-pub(crate) type ServerMetrics =
-    openraft::alias::WatchReceiverOf<Types, openraft::metrics::RaftServerMetrics<Types>>;
-
 type Appended = Result<AppendResult<Types>, RPCError<Types>>;
 
 #[derive(Clone)]
@@ -60,13 +56,13 @@ pub(crate) struct Network {
     pub(crate) engine: Arc<dyn Engine>,
     /// How long an append of the log may take. openraft would allow it no more than a heartbeat's interval.
     pub(crate) append_timeout: Duration,
+    /// How long a heartbeat may take. That interval would rule out peers that are further away.
+    pub(crate) heartbeat_timeout: Duration,
     pub(crate) blocking: Blocking,
     /// Told when a follower waits to hear what is committed.
     pub(crate) commit_wanted: Arc<Notify>,
     /// Tracks the members that are sent snapshots, so that the log keeps the entries they need next.
     pub(crate) retention: LogRetention,
-    /// Set once consensus runs. openraft keeps a client when its member's address changes, so each call looks the address up.
-    pub(crate) server: Arc<OnceLock<ServerMetrics>>,
 }
 
 pub(crate) struct Client {
@@ -113,13 +109,7 @@ impl Client {
         request: &Q,
         timeout: Duration,
     ) -> Result<A, RPCError<Types>> {
-        let server = self.network.server.get();
-        let membership =
-            server.map(|server| Arc::clone(&server.borrow_watched().membership_config));
-        let member = membership
-            .as_ref()
-            .and_then(|stored| stored.membership().get_node(&self.target));
-        let to = (self.target, member.unwrap_or(&self.member));
+        let to = (self.target, &self.member);
         let answer = self
             .network
             .peers
@@ -181,9 +171,9 @@ impl RaftNetworkV2<Types> for Client {
     async fn append_entries(
         &mut self,
         rpc: AppendEntriesRequest<Types>,
-        option: RPCOption,
+        _option: RPCOption,
     ) -> Appended {
-        self.append(rpc, option.hard_ttl()).await
+        self.append(rpc, self.network.heartbeat_timeout).await
     }
 
     fn stream_append<'s, S>(
@@ -253,7 +243,7 @@ impl RaftNetworkV2<Types> for Client {
             // The time limit does not count the writing of the file.
             let file = self.file_for(&vote, &snapshot).await?;
             if file.meta != snapshot.meta {
-                // openraft credits the member with the snapshot that it passed in. It tries again at once, and then passes this one.
+                // openraft credits the member with the snapshot that it passed in. It tries again, and then passes this one.
                 retention.begin(target, index_of(&file.meta));
                 is_held = true;
                 return Err(cannot_send(&"its file was only just written"));

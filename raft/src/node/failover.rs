@@ -159,8 +159,7 @@ impl Inner {
             .peers
             .status((leader, &member), wait + failover.give_up);
 
-        // A leader that answers but cannot call is about to be replaced anyway. An agreed successor avoids a split vote, which is
-        // likely among nodes that started together, because their timers tick together.
+        // A leader that answers but cannot call is about to be replaced anyway. An agreed successor avoids a split vote.
         let is_overdue =
             failover.silent_for() >= failover.election_timeout.max(failover.silence + wait);
         let is_gone = is_overdue

@@ -21,7 +21,7 @@ use super::propose::{answer_all, write_batch};
 use super::receiver::Receiver;
 use super::tasks::{
     compact_log, flush_periodically, keep_pipelines_open, log_leader_changes, poll_status,
-    send_heartbeats, track_staleness, watch_addresses,
+    track_staleness, watch_addresses,
 };
 use super::upgrade::finish_raises;
 use super::{Inner, Node, NodeParts, StartError};
@@ -81,7 +81,6 @@ impl Node {
         let append_timeout = Duration::from_millis(parts.tuning.append_timeout_ms);
         let commit_wanted = Arc::new(Notify::new());
         let retention = LogRetention::default();
-        let server = Arc::new(OnceLock::new());
         let highest_term = get_vote(&log)?.map_or(0, |vote| vote.leader_id.term);
         let history = History::load(&log).map_err(std::io::Error::from)?;
         snapshots
@@ -94,10 +93,10 @@ impl Node {
             peers: peers.clone(),
             engine: Arc::clone(&parts.engine),
             append_timeout,
+            heartbeat_timeout: parts.tuning.heartbeat_timeout(),
             blocking: parts.blocking,
             commit_wanted: Arc::clone(&commit_wanted),
             retention: retention.clone(),
-            server: Arc::clone(&server),
         };
         let log_store = LogStore::new(
             log.clone(),
@@ -111,7 +110,6 @@ impl Node {
         // Once consensus answers, its metrics show the membership.
         let running = raft.is_initialized().await;
         running.map_err(|error| StartError::Consensus(error.to_string()))?;
-        server.get_or_init(|| raft.server_metrics());
 
         let capacity = parts.tuning.max_waiting_commands;
         let own = Arc::new(OnceLock::<Weak<Inner>>::new());
@@ -184,8 +182,6 @@ impl Node {
         tasks.push(tokio::spawn(watch_own_address(Arc::clone(&inner))));
         tasks.push(tokio::spawn(finish_raises(Arc::clone(&inner))));
         tasks.push(tokio::spawn(promote_newcomers(Arc::clone(&inner))));
-        let heartbeat = Duration::from_millis(parts.tuning.heartbeat_ms);
-        tasks.push(tokio::spawn(send_heartbeats(Arc::clone(&inner), heartbeat)));
         tasks.push(tokio::spawn(log_leader_changes(Arc::clone(&inner))));
         let (keep, most) = (parts.tuning.keep_log_entries, parts.tuning.hold_log_entries);
         tasks.push(tokio::spawn(compact_log(Arc::clone(&inner), keep, most)));

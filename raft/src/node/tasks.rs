@@ -1,4 +1,4 @@
-//! The background tasks of a node: log compaction, heartbeats, status polling and periodic flushes.
+//! The background tasks of a node: log compaction, status polling and periodic flushes.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -135,15 +135,6 @@ pub(super) async fn watch_addresses(inner: Arc<Inner>) {
     loop {
         tokio::time::sleep(ROUND_INTERVAL).await;
         inner.look_for_other_clusters().await;
-    }
-}
-
-pub(super) async fn send_heartbeats(inner: Arc<Inner>, interval: Duration) {
-    loop {
-        tokio::time::sleep(interval).await;
-        if inner.raft.is_leader() && inner.raft.trigger().heartbeat().await.is_err() {
-            return;
-        }
     }
 }
 

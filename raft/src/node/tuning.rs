@@ -72,14 +72,14 @@ impl Default for Tuning {
 }
 
 impl Tuning {
-    fn heartbeat_timeout_ms(&self) -> u64 {
-        self.heartbeat_ms.max(self.election_min_ms * 3 / 4)
+    pub(super) fn heartbeat_timeout(&self) -> Duration {
+        Duration::from_millis(self.heartbeat_ms.max(self.election_min_ms * 3 / 4))
     }
 
     pub(super) fn probe_timing(&self) -> Timing {
         Timing {
             interval: Duration::from_millis(self.election_min_ms),
-            late: Duration::from_millis(self.heartbeat_timeout_ms()),
+            late: self.heartbeat_timeout(),
         }
     }
 
@@ -96,10 +96,7 @@ impl Tuning {
     pub(super) fn config(&self) -> Result<Config, StartError> {
         let config = Config {
             cluster_name: self.cluster_name.clone(),
-            // openraft gives a heartbeat up after this interval, which would rule out peers that are further away than one
-            // heartbeat. So this is only that time limit, and `send_heartbeats` sets the pace.
-            heartbeat_interval: self.heartbeat_timeout_ms(),
-            enable_heartbeat: false,
+            heartbeat_interval: self.heartbeat_ms,
             // The health monitor lets a node stand once its clock is known to be right.
             enable_elect: false,
             // A follower whose disk was put back from a copy is sent what it lost, instead of being stuck until the next election.
