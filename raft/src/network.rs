@@ -1,5 +1,6 @@
 //! openraft's network traits: one client for each peer and lane, over [`Peers`].
 
+mod bandwidth;
 mod commit_index;
 mod replication;
 
@@ -25,6 +26,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tokio::sync::Notify;
 
+use self::bandwidth::Bandwidth;
 use self::commit_index::merge_commits;
 use crate::blocking::Blocking;
 use crate::log_compaction::LogRetention;
@@ -70,6 +72,7 @@ pub(crate) struct Client {
     target: NodeId,
     member: Member,
     lane: Lane,
+    bandwidth: Bandwidth,
     write_pause: Duration,
 }
 
@@ -80,6 +83,7 @@ impl Network {
             target,
             member: member.clone(),
             lane,
+            bandwidth: Bandwidth::unlimited(),
             write_pause: *WRITE_PAUSES.start(),
         }
     }

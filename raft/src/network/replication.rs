@@ -5,14 +5,16 @@
 
 use futures_util::future::BoxFuture;
 use futures_util::stream::{self, BoxStream, Fuse, FuturesOrdered, StreamExt};
-use openraft::EntryPayload;
+use openraft::errors::RPCError;
 use openraft::raft::{AppendEntriesRequest, AppendError};
+use tokio::time::Instant;
 
+use super::bandwidth::command_bytes;
 use super::{Appended, Client};
 use crate::format::PIPELINE_FORMAT;
 use crate::peer::consensus::AppendRange;
 use crate::peer::pipeline::MAX_PIPELINED_CALLS;
-use crate::types::{Entry, Types};
+use crate::types::Types;
 use crate::window::{self, Load};
 
 /// How many appends with entries overlap on loopback.
@@ -32,6 +34,7 @@ struct Replication<'a> {
 struct Sent {
     range: AppendRange,
     load: Load,
+    at: Instant,
     /// Whether another append was in flight before it.
     follows_another: bool,
 }
@@ -80,7 +83,15 @@ impl Replication<'_> {
         self.used.leaves_room(slots) && self.in_flight.len() < MAX_PIPELINED_CALLS
     }
 
-    fn send(&mut self, request: Request) {
+    fn send(&mut self, mut request: Request) {
+        let bandwidth = &self.client.bandwidth;
+        let fitting = bandwidth.fitting(&request.entries);
+        if fitting < request.entries.len() {
+            // The next request would leave a gap. openraft goes on after the last acknowledged entry when the stream has ended.
+            request.entries.truncate(fitting);
+            self.requests = stream::empty().boxed().fuse();
+        }
+
         // A request that carries only the commit index needs no sync, and takes no slot.
         let load = Load {
             slots: usize::from(!request.entries.is_empty()),
@@ -89,12 +100,12 @@ impl Replication<'_> {
         let sent = Sent {
             range: AppendRange::of(&request),
             load,
+            at: Instant::now(),
             follows_another: !self.in_flight.is_empty(),
         };
 
-        let answer = self
-            .client
-            .append(request, self.client.network.append_timeout);
+        let timeout = bandwidth.time_for(load.bytes, self.client.network.append_timeout);
+        let answer = self.client.append(request, timeout);
         self.used += load;
         self.in_flight
             .push_back(Box::pin(async { (sent, answer.await) }));
@@ -104,6 +115,13 @@ impl Replication<'_> {
         self.used -= sent.load;
         self.has_ended = !matches!(answer, Ok(Ok(stored)) if stored == sent.range.last);
 
+        let is_quick = sent.at.elapsed() < self.client.network.append_timeout / 4;
+        match answer {
+            Ok(_) if is_quick => self.client.bandwidth.grow(sent.load.bytes),
+            Err(RPCError::Network(_)) if !is_quick => self.client.bandwidth.shrink(sent.load.bytes),
+            Ok(_) | Err(_) => {}
+        }
+
         // It may only have overtaken the append before it, and openraft would conclude that the follower has lost that one. After
         // the end of the stream openraft sends it again, as the first of the next.
         let is_conflict = matches!(answer, Ok(Err(AppendError::Conflict { .. })));
@@ -111,12 +129,5 @@ impl Replication<'_> {
             return None;
         }
         Some(answer)
-    }
-}
-
-fn command_bytes(entry: &Entry) -> usize {
-    match &entry.payload {
-        EntryPayload::Normal(command) => command.bytes.len(),
-        EntryPayload::Blank | EntryPayload::Membership(_) => 0,
     }
 }

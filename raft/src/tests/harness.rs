@@ -139,6 +139,8 @@ pub(crate) struct TestNetwork {
     pub(crate) bytes_in_flight: AtomicUsize,
     /// How much longer large frames take.
     pub(crate) large_frames_ms: AtomicU64,
+    /// If it is not zero, how many bytes of an append travel in a millisecond.
+    pub(crate) append_bytes_per_ms: AtomicU64,
     /// How much longer every frame takes, each way.
     pub(crate) distance_ms: AtomicU64,
     /// Calls to this node take 100 ms longer each way.
@@ -203,7 +205,12 @@ impl Transport for Endpoint {
                     0
                 };
                 let way_ms = 2 + self.network.distance_ms.load(Ordering::SeqCst) + slower_ms;
-                tokio::time::sleep(Duration::from_millis(way_ms + larger_ms)).await;
+                let bytes_per_ms = self.network.append_bytes_per_ms.load(Ordering::SeqCst);
+                let sending_ms = match lane {
+                    Lane::Log => (frame.len() as u64).checked_div(bytes_per_ms).unwrap_or(0),
+                    _ => 0,
+                };
+                tokio::time::sleep(Duration::from_millis(way_ms + larger_ms + sending_ms)).await;
                 if self
                     .network
                     .cut

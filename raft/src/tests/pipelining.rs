@@ -105,3 +105,22 @@ async fn a_follower_that_does_not_answer_costs_the_leader_one_window() {
     cluster.cut(silent, false);
     cluster.converge().await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_follower_catches_up_over_a_link_that_is_too_narrow_for_a_whole_append() {
+    let (mut cluster, leader) = settled(3, 1).await;
+    let away = cluster.any_but(leader);
+    cluster.kill(away).await;
+
+    // Many small entries, and one that takes three timeouts by itself.
+    for bytes in [8_000; 60].into_iter().chain([300_000]) {
+        cluster.propose(leader, &" ".repeat(bytes)).await;
+    }
+
+    cluster
+        .network
+        .append_bytes_per_ms
+        .store(100, Ordering::SeqCst);
+    cluster.start(away).await;
+    cluster.converge().await;
+}
