@@ -194,6 +194,7 @@ mod tests {
             data: data.clone(),
             root: data.clone(),
             ports: 0,
+            round_trip: Duration::ZERO,
         };
         let mut file = BareFile::start(&place).await.expect("it starts");
         let cell = Cell {
