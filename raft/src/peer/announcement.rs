@@ -107,6 +107,17 @@ impl Announcement {
             || other.predecessors.iter().any(|id| self.is_or_follows(*id))
     }
 
+    /// Whether only one of the two may serve. A backup from before format 8 does not name the clusters before its own, so two single
+    /// restored nodes in the place of several may be related without knowing it.
+    pub(crate) fn competes_with(&self, other: &Self) -> bool {
+        self.is_related_to(other) || (self.is_outsized() && other.is_outsized())
+    }
+
+    /// Whether it is a single restored node in the place of several.
+    pub(crate) fn is_outsized(&self) -> bool {
+        self.is_lone_restore() && !self.has_most_addresses
+    }
+
     /// Whether it is a restore in use, and `other` is a cluster that it has replaced or a sibling that is not in use.
     fn succeeds(&self, other: &Self) -> bool {
         let is_idle_sibling = !other.has_writes_to_lose() && !other.is_or_follows(self.cluster);

@@ -1,6 +1,6 @@
 //! Decides which of two clusters at the same addresses serves.
 //!
-//! A cluster with data competes only with its relatives. The first rule that tells two competitors apart decides:
+//! A cluster with data competes only with those that may be its relatives. The first rule that tells two competitors apart decides:
 //!
 //! 1. One with data comes before an empty one, and a real one before a drill.
 //! 2. A restored cluster that clients have used comes before those that it has replaced and before its unused siblings, unless the
@@ -49,7 +49,7 @@ impl Rival {
 
     pub(super) fn outranks(&self, own: &Announcement) -> bool {
         let theirs = &self.announcement;
-        if own.has_data && !own.is_related_to(theirs) {
+        if own.has_data && !own.competes_with(theirs) {
             return false;
         }
         if theirs.worth() != own.worth() {
@@ -79,9 +79,8 @@ impl Rival {
     /// Whether this node must give way to it.
     pub(super) fn fences(&self, own: &Announcement) -> bool {
         // A single node in the place of several yields without proof, as in version 0.4, but only while the rival is there.
-        let is_outsized = own.is_lone_restore() && !own.has_most_addresses;
         let needs_proof =
-            own.standing == Standing::Serving && own.has_writes_to_lose() && !is_outsized;
+            own.standing == Standing::Serving && own.has_writes_to_lose() && !own.is_outsized();
         self.outranks(own) && (!needs_proof || self.is_believed(own))
     }
 }

@@ -100,7 +100,7 @@ impl Turn {
 
 /// Whether a node that has `waited` so long must still wait for the other cluster to give way.
 fn holds_up(theirs: &Announcement, own: &Announcement, waited: Duration) -> bool {
-    let is_stranger = theirs.has_data && !own.is_related_to(theirs);
+    let is_stranger = theirs.has_data && !own.competes_with(theirs);
     if is_stranger || theirs.gives_way || own.standing == Standing::Serving {
         return false;
     }

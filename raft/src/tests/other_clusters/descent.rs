@@ -212,3 +212,24 @@ async fn a_timer_does_not_make_a_successor_of_a_restore_by_mistake() {
     sleep(Duration::from_secs(2)).await;
     assert_eq!(site.settle().await, [1, 2]);
 }
+
+#[tokio::test(start_paused = true)]
+async fn single_restores_whose_backups_hide_their_common_ancestor_agree_on_one() {
+    let mut site = Site::new(40, true).await;
+    let first_backup = site.backup.clone();
+    site.stop(&[1, 2, 3]).await;
+
+    // A backup of format 6 names only its own cluster, which is itself a restore here.
+    site.restore(1, false).await;
+    site.start(&[1]).await;
+    assert_eq!(site.settle().await, [1]);
+    site.backup = super::backup(&site.cluster, 1).await;
+    site.stop(&[1]).await;
+
+    site.replace_machine(2);
+    site.restore(2, false).await;
+    site.backup = first_backup;
+    site.restore(3, false).await;
+    site.start(&[2, 3]).await;
+    assert_eq!(site.settle().await.len(), 1);
+}
