@@ -22,9 +22,21 @@ pub(crate) const MAX_BATCH_BYTES: usize = 1 << 20;
 
 /// How many batches are on their way into the log at once, on loopback and a fast disk. Overlapping would only split the commands
 /// over more messages and syncs there: with three, the bookings of four clients take a quarter more syncs.
-pub(crate) const LOG_SLOTS: usize = 1;
+const LOG_SLOTS: usize = 1;
+/// The same on a disk whose sync takes at least [`SLOW_SYNC`]. Overlapping hides its time.
+const SLOW_LOG_SLOTS: usize = 3;
+const SLOW_SYNC: Duration = Duration::from_millis(1);
 /// The same for forwarding to the leader, which batches the commands again.
 pub(crate) const FORWARD_SLOTS: usize = 3;
+
+/// The slots of the window into the log, on loopback.
+pub(crate) fn log_slots(sync_time: Duration) -> usize {
+    if sync_time < SLOW_SYNC {
+        LOG_SLOTS
+    } else {
+        SLOW_LOG_SLOTS
+    }
+}
 
 pub(crate) struct Submission {
     pub(crate) command: TracedCommand,
@@ -82,16 +94,14 @@ impl Queue {
 }
 
 /// Makes a queue of at most `capacity` commands, and the task that passes its batches to `send` until every [`Queue`] is gone.
-/// `round_trip` tells how long a batch waits for the network and the disk.
+/// `slots` tells the present size of the window.
 pub(crate) fn batcher<Sent: Future<Output = ()>>(
     capacity: usize,
-    base_slots: usize,
-    round_trip: impl Fn() -> Duration,
+    slots: impl Fn() -> usize,
     send: impl Fn(Vec<Submission>) -> Sent,
 ) -> (Queue, impl Future<Output = ()>) {
     let (sender, receiver) = mpsc::channel(capacity);
 
-    let slots = move || window::slots(base_slots, round_trip());
     let start = move |first, waiting: &mut mpsc::Receiver<Submission>| {
         let batch = gather(first, waiting);
         if batch.is_empty() {
@@ -150,8 +160,7 @@ mod tests {
         let (recorded, gate) = (Arc::clone(&sizes), Arc::clone(gate));
         let (queue, run) = batcher(
             capacity,
-            LOG_SLOTS,
-            move || round_trip,
+            move || window::slots(LOG_SLOTS, round_trip),
             move |batch: Vec<Submission>| {
                 let (recorded, gate) = (Arc::clone(&recorded), Arc::clone(&gate));
                 async move {

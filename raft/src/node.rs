@@ -62,7 +62,6 @@ use crate::app::{App, Clock};
 use crate::blocking::Blocking;
 use crate::format::PIPELINE_FORMAT;
 use crate::group_commit::Queue;
-use crate::health::disk_speed::DiskTimer;
 use crate::log_compaction::LogRetention;
 use crate::log_store::completed;
 use crate::peer::client::Peers;
@@ -119,7 +118,6 @@ pub(crate) struct Inner {
     snapshots: Arc<Snapshots>,
     pub(crate) blocking: Blocking,
     log: Log,
-    disk_timer: Arc<Mutex<DiskTimer>>,
     pub(crate) state: State,
     pub(crate) progress: Arc<Progress>,
     peers: Peers,
@@ -271,7 +269,7 @@ impl Inner {
         }
     }
 
-    /// The least time of a write from this node: to the leader, from there to a majority, and one sync.
+    /// How long a write or a read from this node spends on the network: to the leader, and from there to a majority.
     fn round_trip(&self) -> Duration {
         // Calls would only queue up at a follower that answers one at a time.
         if self.peers.identity.format() < PIPELINE_FORMAT {
@@ -281,11 +279,9 @@ impl Inner {
         let round_trips = &self.peers.round_trips;
         let to_leader = self.leader().map(|leader| round_trips.to(leader));
 
-        // This node's own distance from a majority, and its own disk, stand in for the leader's.
+        // This node's own distance from a majority stands in for the leader's.
         let to_majority = round_trips.to_majority(self.membership().voter_ids());
-        let sync = self.disk_timer.lock().speed().shortest;
-
-        to_leader.unwrap_or_default() + to_majority + sync
+        to_leader.unwrap_or_default() + to_majority
     }
 
     fn member(&self, id: NodeId) -> Option<Member> {

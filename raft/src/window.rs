@@ -1,7 +1,7 @@
 //! The window of a pipeline: how much may be sent before the first answer has come.
 //!
 //! On loopback an answer comes almost at once, and a small window makes requests gather into large batches, which are cheaper.
-//! Between distant nodes or on slow disks, a request would wait for most of a round trip that way. So a window grows with the round trip.
+//! Between distant nodes, a request would wait for most of a round trip that way. So a window grows with the round trip.
 
 use std::ops::{AddAssign, SubAssign};
 use std::time::Duration;

@@ -25,7 +25,7 @@ use super::tasks::{
 };
 use super::upgrade::finish_raises;
 use super::{Inner, Node, NodeParts, StartError};
-use crate::group_commit::{FORWARD_SLOTS, LOG_SLOTS, Queue, Submission, batcher};
+use crate::group_commit::{FORWARD_SLOTS, Queue, Submission, batcher, log_slots};
 use crate::history::History;
 use crate::identity::{Identity, set_state_format};
 use crate::log_compaction::LogRetention;
@@ -36,6 +36,7 @@ use crate::peer::client::Peers;
 use crate::peer::messages::Outcome;
 use crate::read_barrier::{Barrier, NoIndex, barrier};
 use crate::state_machine::StateMachine;
+use crate::window;
 use crate::writers::run_writer;
 
 impl Node {
@@ -113,18 +114,15 @@ impl Node {
 
         let capacity = parts.tuning.max_waiting_commands;
         let own = Arc::new(OnceLock::<Weak<Inner>>::new());
-        let (local, run_local) = queue(capacity, LOG_SLOTS, Arc::clone(&own), write_batch);
+        let timer = Arc::clone(&disk_timer);
+        let local_slots = move || log_slots(timer.lock().speed().shortest);
+        let (local, run_local) = queue(capacity, local_slots, Arc::clone(&own), write_batch);
         let forward = |inner: Arc<Inner>, batch| async move { inner.forward(batch).await };
-        let (remote, run_remote) = queue(capacity, FORWARD_SLOTS, Arc::clone(&own), forward);
+        let (remote, run_remote) = queue(capacity, || FORWARD_SLOTS, Arc::clone(&own), forward);
         let (reads, run_reads) = reader(Arc::clone(&own));
 
         let clones = Clones::new();
-        let records = probes::Records::new(
-            parts.id,
-            clones.incarnation,
-            timing,
-            Arc::clone(&disk_timer),
-        );
+        let records = probes::Records::new(parts.id, clones.incarnation, timing, disk_timer);
         let inner = Arc::new(Inner {
             raft,
             app: parts.app,
@@ -132,7 +130,6 @@ impl Node {
             snapshots: Arc::clone(&snapshots),
             blocking: parts.blocking,
             log,
-            disk_timer,
             state,
             progress: Arc::clone(&progress),
             peers,
@@ -198,25 +195,21 @@ impl Node {
 
 fn queue<Sent: Future<Output = ()> + Send + 'static>(
     capacity: usize,
-    base_slots: usize,
+    base_slots: impl Fn() -> usize + Send + 'static,
     own: Arc<OnceLock<Weak<Inner>>>,
     send: fn(Arc<Inner>, Vec<Submission>) -> Sent,
 ) -> (Queue, impl Future<Output = ()> + Send + 'static) {
     let round_trip = round_trip(Arc::clone(&own));
-    batcher(
-        capacity,
-        base_slots,
-        round_trip,
-        move |batch: Vec<Submission>| {
-            let inner = own.get().and_then(Weak::upgrade);
-            async move {
-                match inner {
-                    Some(inner) => send(inner, batch).await,
-                    None => answer_all(batch, &Outcome::NotLeader),
-                }
+    let slots = move || window::slots(base_slots(), round_trip());
+    batcher(capacity, slots, move |batch: Vec<Submission>| {
+        let inner = own.get().and_then(Weak::upgrade);
+        async move {
+            match inner {
+                Some(inner) => send(inner, batch).await,
+                None => answer_all(batch, &Outcome::NotLeader),
             }
-        },
-    )
+        }
+    })
 }
 
 fn reader(own: Arc<OnceLock<Weak<Inner>>>) -> (Barrier, impl Future<Output = ()> + Send + 'static) {

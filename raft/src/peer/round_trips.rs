@@ -7,25 +7,38 @@ use parking_lot::Mutex;
 
 use crate::types::NodeId;
 
-/// How many samples are kept of each member. The shortest one counts, because load only adds to the network's own time.
-const SAMPLES: usize = 16;
+/// How many samples are kept of each member: those of about two minutes. The shortest one counts. A node that is short of processor
+/// time must not take its own delays for distance, because larger windows would cost it still more.
+const SAMPLES: usize = 256;
 
 #[derive(Default)]
-pub(crate) struct RoundTrips(Mutex<BTreeMap<NodeId, VecDeque<Duration>>>);
+pub(crate) struct RoundTrips(Mutex<BTreeMap<NodeId, Samples>>);
+
+#[derive(Default)]
+struct Samples {
+    newest_first: VecDeque<Duration>,
+    shortest: Duration,
+}
 
 impl RoundTrips {
     pub(crate) fn record(&self, member: NodeId, round_trip: Duration) {
         let mut members = self.0.lock();
         let samples = members.entry(member).or_default();
-        samples.truncate(SAMPLES - 1);
-        samples.push_front(round_trip);
+        samples.newest_first.truncate(SAMPLES - 1);
+        samples.newest_first.push_front(round_trip);
+        samples.shortest = samples
+            .newest_first
+            .iter()
+            .copied()
+            .fold(round_trip, Duration::min);
     }
 
     /// Zero for this node itself, and for a member that has never answered.
     pub(crate) fn to(&self, member: NodeId) -> Duration {
         let members = self.0.lock();
-        let samples = members.get(&member).into_iter().flatten();
-        samples.min().copied().unwrap_or_default()
+        members
+            .get(&member)
+            .map_or(Duration::ZERO, |samples| samples.shortest)
     }
 
     /// The time in which a majority of `voters` answers.

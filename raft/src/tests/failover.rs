@@ -17,7 +17,10 @@ pub(super) async fn settled(size: u64, seed: u64) -> (Cluster, NodeId) {
 
 async fn settled_with(size: u64, seed: u64, tuning: Tuning) -> (Cluster, NodeId) {
     seed_this_thread(seed);
-    let mut cluster = Cluster::empty(tuning);
+    settle(Cluster::empty(tuning), size, seed).await
+}
+
+pub(super) async fn settle(mut cluster: Cluster, size: u64, seed: u64) -> (Cluster, NodeId) {
     cluster.app = PROBES;
     for id in 1..=size {
         cluster.start(id).await;

@@ -7,20 +7,20 @@ use bytes::Bytes;
 use futures_util::future::join_all;
 use tokio::time::{Instant, sleep};
 
-use super::failover::settled;
+use super::failover::{settle, settled};
 use super::harness::Cluster;
-use crate::runtime::random_u64;
-use crate::window;
+use crate::runtime::{random_u64, seed_this_thread};
+use crate::{Tuning, window};
 
 const ROUND_TRIP: Duration = Duration::from_millis(20);
 const PATIENCE: Duration = Duration::from_secs(10);
 
 /// Returns a cluster whose nodes have measured their distance, and its leader.
 async fn distant() -> (Cluster, u64) {
-    let (cluster, leader) = settled(3, 1).await;
+    seed_this_thread(1);
+    let cluster = Cluster::empty(Tuning::default());
     cluster.network.distance_ms.store(8, Ordering::SeqCst);
-    sleep(Duration::from_secs(10)).await;
-    (cluster, leader)
+    settle(cluster, 3, 1).await
 }
 
 /// The mean time of `request`, in round trips, for 16 clients with random pauses.
