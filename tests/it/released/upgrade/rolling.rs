@@ -64,12 +64,10 @@ impl Upgrade {
         self.settle(&format!("node {id} leads")).await;
     }
 
-    /// Kills the leader, and starts it again once the other two have elected another.
+    /// Kills the leader and starts it again, which forces an election.
     async fn kill_leader(&mut self, id: u64, binary: &Path) {
         self.lead(id).await;
         self.cluster.kill(id);
-        let successor = self.cluster.leader().await;
-        eprintln!("node {successor} leads after node {id} was killed");
         self.start(id, binary).await;
     }
 
