@@ -162,7 +162,8 @@ mod tests {
             capacity,
             move || window::slots(LOG_SLOTS, round_trip),
             move |batch: Vec<Submission>| {
-                let (recorded, gate) = (Arc::clone(&recorded), Arc::clone(&gate));
+                let recorded = Arc::clone(&recorded);
+                let gate = Arc::clone(&gate);
                 async move {
                     recorded
                         .lock()

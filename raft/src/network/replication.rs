@@ -30,7 +30,7 @@ struct Replication<'a> {
     has_ended: bool,
 }
 
-/// What is remembered of an append until its answer comes.
+/// An append in flight, without its entries.
 struct Sent {
     range: AppendRange,
     load: Load,

@@ -391,7 +391,8 @@ mod tests {
 
     #[tokio::test]
     async fn calls_share_a_connection_one_after_the_other() {
-        let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
+        let server = serve("127.0.0.1:0").await;
+        let transport = transport(b"secret");
         for length in [0, 1, READ_BYTES - 4, READ_BYTES, 3 << 20] {
             let frame = vec![7; length];
             let answer = ask(&transport, &server, frame.clone()).await;
@@ -414,7 +415,8 @@ mod tests {
 
     #[tokio::test]
     async fn tls_carries_frames_of_any_length_to_peers_only() {
-        let (server, transport) = (serve("127.0.0.1:0").await, raised(b"secret"));
+        let server = serve("127.0.0.1:0").await;
+        let transport = raised(b"secret");
         for length in [0, 1, READ_BYTES, 3 << 20] {
             let frame = vec![7; length];
             let answer = ask(&transport, &server, frame.clone()).await;
@@ -458,7 +460,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_call_that_was_given_up_leaves_no_answer_to_the_next() {
-        let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
+        let server = serve("127.0.0.1:0").await;
+        let transport = transport(b"secret");
         let soon = Duration::from_millis(50);
         let slow = transport.call(Lane::Forward, &server.address, "slow".into(), soon);
         assert!(matches!(slow.await, Err(TransportError::Lost(_))));
@@ -560,7 +563,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_pipelined_call_that_was_given_up_leaves_no_answer_to_the_next() {
-        let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
+        let server = serve("127.0.0.1:0").await;
+        let transport = transport(b"secret");
         let ask = |frame| ask_pipelined(&transport, &server.address, frame, 10_000);
         assert_eq!(ask("first").await, Ok("first".into()));
 
@@ -571,7 +575,8 @@ mod tests {
 
     #[tokio::test]
     async fn an_overdue_answer_loses_the_calls_behind_it_and_the_next_call_reconnects() {
-        let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
+        let server = serve("127.0.0.1:0").await;
+        let transport = transport(b"secret");
         let ask = |frame, timeout_ms| ask_pipelined(&transport, &server.address, frame, timeout_ms);
 
         let both = tokio::join!(ask("slow", 20), ask("behind", 10_000));
@@ -584,7 +589,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_pipeline_in_clear_sends_nothing_after_its_own_raise() {
-        let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
+        let server = serve("127.0.0.1:0").await;
+        let transport = transport(b"secret");
         let ask = |frame| ask_pipelined(&transport, &server.address, frame, 10_000);
         assert_eq!(ask("in clear").await, Ok("in clear".into()));
 
@@ -600,7 +606,8 @@ mod tests {
 
     #[tokio::test]
     async fn strangers_and_oversized_frames_are_disconnected() {
-        let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
+        let server = serve("127.0.0.1:0").await;
+        let transport = transport(b"secret");
         let stranger = ask(&transport, &server, "stranger").await;
         assert!(matches!(stranger, Err(TransportError::Lost(_))));
         let mut frames = transport
@@ -665,7 +672,8 @@ mod tests {
 
     #[tokio::test]
     async fn restarted_peer_is_reachable_at_once() {
-        let (server, transport) = (serve("127.0.0.1:0").await, transport(b"secret"));
+        let server = serve("127.0.0.1:0").await;
+        let transport = transport(b"secret");
         assert!(ask(&transport, &server, "before").await.is_ok());
         let address = server.address.clone();
         server.stop().await;
